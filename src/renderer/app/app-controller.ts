@@ -164,7 +164,7 @@ export class AppController implements AppHost {
 			this.beside.close();
 			if (previous !== null) opened.panels.adopt(previous.state);
 			const isReturning = previous?.state.run.session !== run.session;
-			if (offersWatching) opened.panels.closeDetails();
+			if (offersWatching) opened.panels.reset();
 			else if (previous?.plan.labId === opened.plan.labId && this.state.isExploring) {
 				opened.selection.adoptTool(previous.selection);
 				if (!isReturning) opened.selection.adoptSliders(previous.state);
@@ -175,7 +175,7 @@ export class AppController implements AppHost {
 			if (isReturning) this.#pauseIfEndless();
 			previous?.close();
 			this.noteDrafts.recover(run.session);
-			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.openDetails("notes");
+			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.setSide("notes");
 			this.#positionKeeper?.close();
 			this.#positionKeeper = new PositionKeeper(opened);
 			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });
@@ -267,13 +267,12 @@ export class AppController implements AppHost {
 		this.showSide(await this.start({ ...defaultRunRequest(lab), startPaused: true }), "guide");
 	}
 
-	/** Opens a side panel of a run that has just started, unless the user has left it meanwhile. */
+	/** Shows the guide or the checks of a run that has just started, unless the user has left it meanwhile. */
 	showSide(run: RunView | undefined, side: "guide" | "checks"): void {
 		const { current } = this.state;
 		if (current === null || current.id !== run?.id) return;
-		// Only the guide fits the narrow column.
 		if (side === "guide") current.panels.setSide(side);
-		else current.panels.openDetails(side);
+		else current.panels.showEvents(side);
 	}
 
 	/** Does nothing while another run opens, so that a double click starts only one. */

@@ -26,6 +26,9 @@ export function returnFocus(): void {
 	else focusPanel();
 }
 
+/** The element from which the user opens something. A menu's entry counts as the element before the menu. */
+export const currentOpener = (): HTMLElement | null => lastFocused;
+
 export const isInHelp = (target: EventTarget | null): boolean =>
 	target instanceof Element && target.closest(".help") !== null;
 
@@ -49,19 +52,19 @@ const selectedRowSelector = "[aria-selected=true] .row-name";
 const focusSelectors = [selectedRowSelector, ".row-name", "[role=listbox]", ".scroll[tabindex]", "input, textarea"];
 
 /**
- * Focuses the selected or first item of the active panel, without selecting it.
+ * Focuses the selected or first item of a region, without selecting it.
  * @param isRetry a virtualised table renders its rows a frame late; until then, the first match is in a later table,
  * off screen
  */
-export function focusPanel(isRetry = false): void {
+export function focusPanel(region = ".side .panel", isRetry = false): void {
 	if (isMenuOpen()) return;
-	const panel = document.querySelector(".side .panel[data-state=active]");
+	const panel = document.querySelector(region);
 	for (const selector of focusSelectors) {
 		const element = panel?.querySelector<HTMLElement>(selector);
 		if (!panel || !element) continue;
 		const isOffScreen =
 			selector !== selectedRowSelector && element.getBoundingClientRect().top > panel.getBoundingClientRect().bottom;
-		if (isOffScreen && !isRetry) requestAnimationFrame(() => focusPanel(true));
+		if (isOffScreen && !isRetry) requestAnimationFrame(() => focusPanel(region, true));
 		else element.focus({ preventScroll: isOffScreen });
 		return;
 	}
@@ -94,7 +97,7 @@ export const isTouchScreen = (): boolean => matchMedia("(pointer: coarse)").matc
 
 /** Regions whose buttons do not keep the focus after a click, unlike those in lists and dialogs. */
 const transientFocusRegions =
-	".lab-head, .stage, .status-line, .free-play, .side-bar, .side-foot, .lab-notices, .transport, .terminal";
+	".lab-head, .stage, .status-line, .free-play, .side-bar, .side-terminal, .lab-notices, .transport, .terminal";
 
 /**
  * After a mouse click on a button, moves the focus to the stage or the terminal, where keys are useful. Does nothing

@@ -13,7 +13,6 @@ import type { RunOptions } from "../../shared/lab/run-flags.ts";
 import type { LessonController } from "../features/lessons/state/lesson-controller.ts";
 import type { RunComparison } from "../features/run/state/comparison/run-comparison.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";
-import type { StageView } from "../features/run/state/run-state.ts";
 import type { JobView, LabSummary, RunView, SessionEntry, SessionView } from "../state/contract-types.ts";
 import type { Notice } from "../state/notices.ts";
 import type { Theme } from "../state/theme.ts";
@@ -126,16 +125,6 @@ export interface AppState {
 	readonly jobs: readonly JobView[];
 	readonly theme: Theme;
 }
-
-/** The views available in a side-by-side comparison. */
-export const comparisonStages: readonly StageView[] = [
-	"split",
-	"topology",
-	"timeline",
-	"services",
-	"charts",
-	"changes",
-];
 
 export function initialAppState(theme: Theme): AppState {
 	return {

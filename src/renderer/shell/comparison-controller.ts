@@ -8,6 +8,7 @@ import { RunComparison } from "../features/run/state/comparison/run-comparison.t
 import { mapPair, type Pair } from "../features/run/state/comparison/run-differences.ts";
 import type { WhatIfSettings } from "../features/run/state/comparison/what-if.ts";
 import { attemptToContinue } from "../features/run/state/outdated-session.ts";
+import { tabsOf } from "../features/run/frame/tabs.ts";
 import { RunController } from "../features/run/state/run-controller.ts";
 import type { RunHost } from "../features/run/state/run-host.ts";
 import { isPlaying, shownUs } from "../features/run/state/run-state.ts";
@@ -18,7 +19,6 @@ import { ignoreEndedRun } from "../state/ignore-rejection.ts";
 import { until } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import type { AppHost } from "./app-host.ts";
-import { comparisonStages } from "./app-state.ts";
 
 const labels = strings.comparison;
 /** The lab does not accept the settings that the user has entered. */
@@ -41,7 +41,7 @@ export class ComparisonController {
 	async open(session: string, branch: number): Promise<void> {
 		await this.#app.actions.addForRun(async (current) => {
 			const run = await this.#app.storedRuns.open(session, branch);
-			if (run !== undefined && (await this.#showBeside(current, run))) current.panels.setStage("changes");
+			if (run !== undefined && (await this.#showBeside(current, run))) current.panels.showTab("differences");
 		});
 	}
 
@@ -52,7 +52,7 @@ export class ComparisonController {
 	async openWhatIf(settings: WhatIfSettings): Promise<string> {
 		const open = async (current: RunController): Promise<string> => {
 			const problem = await this.#repeat(current, settings);
-			if (this.#app.state.beside?.current === current) current.panels.setStage("topology");
+			if (this.#app.state.beside?.current === current) current.panels.showCluster();
 			return problem;
 		};
 		return (await this.#app.actions.addForRun(open, "what if")) ?? "";
@@ -138,7 +138,7 @@ export class ComparisonController {
 		const reply = await attemptToContinue(app, current.state.run, app.client.call("causes.branchWithout", request));
 		const isShown = reply !== undefined && (await this.#showBeside(current, reply.run, labels.withAndWithout(name)));
 		current.busyIndicator.setOperation(null);
-		if (isShown) current.panels.setStage("topology");
+		if (isShown) current.panels.showCluster();
 		if (reply === undefined) return undefined;
 		// A paused run has already applied the commands of its latest time.
 		const goalUs = Math.min(current.state.run.virtualUs + 1, reply.run.untilUs);
@@ -200,7 +200,7 @@ export class ComparisonController {
 		const failing = await app.start({ ...request, variant });
 		const { current } = app.state;
 		if (current === null || current.id !== failing?.id || !(await this.#showBeside(current, other, names))) return;
-		current.panels.setStage("topology");
+		current.panels.showCluster();
 		await app.attempt(app.client.call("runs.toEnd", { runId: other.id }));
 		await current.play();
 	}
@@ -216,7 +216,6 @@ export class ComparisonController {
 		const { beside } = this.#app.state;
 		beside?.close();
 		this.#app.store.set({ beside: null });
-		if (beside?.current.state.stage === "changes") beside.current.panels.setStage("topology");
 	}
 
 	/** Makes the second run the current one, and vice versa. */
@@ -281,13 +280,13 @@ export class ComparisonController {
 		[left, right]: Pair<RunView>,
 		names: Pair<string>,
 	): Promise<RunController | null> {
-		const { stage } = previous.current.state;
+		const { tab } = previous.current.state;
 		this.#closeView();
 		if (left.id !== previous.current.id) await this.#app.openRun(left);
 		const { current } = this.#app.state;
 		if (current?.id !== left.id || !(await this.#showBeside(current, right, names, previous.whatIf?.settings)))
 			return null;
-		current.panels.setStage(stage);
+		current.panels.showTab(tab);
 		return current;
 	}
 
@@ -307,7 +306,7 @@ export class ComparisonController {
 		this.close();
 		// A story closes no sooner, or the second click of a double click would hit whatever was behind its button.
 		this.#app.store.set({ beside: new RunComparison([current, other], names, settings), dialog: null });
-		if (!comparisonStages.includes(current.state.stage)) current.panels.setStage("topology");
+		if (!tabsOf(current, current.state).includes(current.state.tab)) current.panels.showCluster();
 		return true;
 	}
 }

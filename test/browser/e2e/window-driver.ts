@@ -17,6 +17,9 @@ export const eventually = { timeout: waitMsMax };
 /** Limit on Tab presses. A page with more tab stops is unusable by keyboard. */
 const tabsMax = 200;
 
+const eventLists = ["Turning points", "Requests", "Steps", "Checks", "All events"];
+const sideKeys: { readonly [panel: string]: string } = { Inspect: "i", "What if?": "w", Notes: "o", Guide: "g" };
+
 function isAnyFocused(elements: readonly unknown[]): boolean {
 	return elements.includes(
 		(globalThis as unknown as { readonly document: { readonly activeElement: unknown } }).document.activeElement,
@@ -95,7 +98,7 @@ export class WindowDriver {
 
 	/**
 	 * Chooses an item of a dropdown menu, and waits until the menu has closed.
-	 * @param menu the button's name: `Menu`, `Go to`, `Options`, `More panels`; or `Speed`, whose name varies
+	 * @param menu the button's name: `Menu`, `Go to`, `View`; or `Speed`, whose name varies
 	 */
 	async chooseMenuItem(menu: string, item: string): Promise<void> {
 		await (menu === "Speed" ? this.speed : this.button(menu).first()).click();
@@ -112,14 +115,6 @@ export class WindowDriver {
 		return find("menuitem").or(find("menuitemradio")).or(find("menuitemcheckbox"));
 	}
 
-	/** Shows the tabs of the side panel and of the drawer. A closed drawer stays closed. */
-	async showDetails(): Promise<void> {
-		await this.page.locator(".lab").waitFor();
-		if ((await this.page.locator(".lab.is-calm").count()) === 0) return;
-		await this.button("Timeline and details").click();
-		await this.button("Timeline").click();
-	}
-
 	/** The run's seed, as the main menu gives it. */
 	async seed(): Promise<string> {
 		await this.button("Menu").click();
@@ -129,23 +124,42 @@ export class WindowDriver {
 		return seed;
 	}
 
-	/** Shows a view in the drawer or, during a comparison, in both panes: `Timeline`, `Charts`, `Requests`, `Steps`. */
-	async showView(name: string): Promise<void> {
-		const tab = this.page.locator(".stage .line-tabs").getByRole("button", { name, exact: true });
-		await this.showDetails();
-		if ((await this.page.locator(".comparison").count()) > 0) return this.chooseMenuItem("View", name);
-		// A second click would close the drawer.
-		if ((await tab.getAttribute("aria-expanded")) === "false") await tab.click();
+	/** A tab of the run screen: `Cluster`, `Timeline`, `Charts`, `Events`, `Services`, `Terminal`, `Differences`. */
+	tab(name: string): Locator {
+		return this.page.locator(".tab-row").getByRole("tab", { name, exact: true });
 	}
 
-	/** Shows a panel or a service view in the side panel, by its tab or from the More menu. */
+	/** Shows a tab, or one of the lists in Events: `Turning points`, `Requests`, `Steps`, `Checks`, `All events`. */
+	async showView(name: string): Promise<void> {
+		if (eventLists.includes(name)) return this.#switchTo("Events", name);
+		if (name === "Branches") return this.pressKey("6");
+		await this.tab(name).click();
+	}
+
+	async #switchTo(tab: string, name: string): Promise<void> {
+		await this.tab(tab).click();
+		const view = this.page.locator(".tab-view");
+		const button = view.getByRole("button", { name, exact: true }).and(view.locator("[aria-pressed]"));
+		// A lab with one service view has no switch.
+		const region = view.getByLabel(name, { exact: true });
+		await button.or(region).first().waitFor();
+		if ((await button.count()) > 0) await button.first().click();
+	}
+
+	/** Shows `Inspect`, `What if?`, `Notes` or `Guide` in the side column, a list in Events, or a service's view. */
 	async showPanel(name: string): Promise<void> {
-		const tabs = this.page.locator(".side-bar");
-		const tab = tabs.getByRole("tab", { name, exact: true });
-		await this.showDetails();
-		await tabs.waitFor();
-		if ((await tab.count()) === 0) await this.chooseMenuItem("More panels", name);
-		else await tab.click();
+		await this.page.locator(".lab").waitFor();
+		const key = sideKeys[name];
+		if (key !== undefined) await this.pressKey(key);
+		else if (name === "Nodes") await this.showNodes();
+		else await this.#switchTo(eventLists.includes(name) ? "Events" : "Services", name);
+	}
+
+	/** Presses one of the window's keys, wherever the focus is. */
+	async pressKey(key: string): Promise<void> {
+		await this.leaveTerminal();
+		await this.page.locator("main.stage").focus();
+		await this.keyboard.press(key);
 	}
 
 	/** The button of the speed menu, whose text is the speed. */
@@ -280,14 +294,27 @@ export class WindowDriver {
 			.first();
 	}
 
-	/** Waits for the Nodes panel, and switches to it from the summary or the Overview. */
+	/** Shows Cluster as a table. */
 	async showNodes(): Promise<void> {
-		const summary = ".run-summary, .overview, .side-terminal:has(+ .is-brief)";
-		await this.page.locator(`${summary}, .workspace`).first().waitFor({ state: "attached" });
-		if (await this.page.locator(summary).isVisible()) await this.showPanel("Nodes");
+		await this.#showCluster(".workspace");
 	}
 
-	/** The row of a node or a link in the Nodes panel; see `showNodes`. */
+	/** Shows Cluster as a drawing. */
+	async showDrawing(): Promise<void> {
+		await this.#showCluster(".topology");
+	}
+
+	async #showCluster(selector: string): Promise<void> {
+		const wanted = this.page.locator(selector).first();
+		await this.page.locator(".tab-view, .topology").first().waitFor();
+		if ((await wanted.count()) > 0) return;
+		await this.tab("Cluster").click();
+		await this.page.locator(".workspace, .topology").first().waitFor();
+		if ((await wanted.count()) === 0) await this.chooseMenuItem("View", "Show as table");
+		await wanted.waitFor();
+	}
+
+	/** The row of a node or a link in Cluster's table; see `showNodes`. */
 	row(name: string): Locator {
 		return this.page.locator("tr", { has: this.button(name) });
 	}
@@ -306,20 +333,22 @@ export class WindowDriver {
 
 	/** In the terminal, the window's keys would be typed as text. */
 	async leaveTerminal(): Promise<void> {
+		// The first Esc only unfolds it. Any key that is no character ends its claim to the next letter.
+		if ((await this.page.locator(".side-terminal[hidden][data-keeps-focus]").count()) > 0)
+			await this.keyboard.press("Insert");
 		if ((await this.page.locator(".terminal :focus").count()) > 0) await this.keyboard.press("Escape");
 	}
 
 	/** Page coordinates of a node, after pending layout and drawing. */
 	async positionOf(node: string): Promise<Point> {
-		// Without the details, the Nodes panel would cover a part of the drawing.
-		await this.showDetails();
 		const names = await this.nodeNames();
+		await this.showDrawing();
 		const index = names.indexOf(node);
 		if (index < 0) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
 		return this.positionOfIndex(index);
 	}
 
-	/** Like `positionOf`, but it opens no panel. */
+	/** Like `positionOf`, but it needs no table for the names. */
 	async positionOfIndex(index: number): Promise<Point> {
 		// The graph is fitted to its container in the frame after a resize.
 		await this.waitForFrames(2);
@@ -373,7 +402,8 @@ export class WindowDriver {
 
 	/** Selects the nodes with the lasso tool. */
 	async lasso(...nodes: readonly string[]): Promise<void> {
-		const positions = await Promise.all(nodes.map((node) => this.positionOf(node)));
+		const positions: Point[] = [];
+		for (const node of nodes) positions.push(await this.positionOf(node));
 		const marginPx = 34;
 		const left = Math.min(...positions.map(({ x }) => x)) - marginPx;
 		const right = Math.max(...positions.map(({ x }) => x)) + marginPx;

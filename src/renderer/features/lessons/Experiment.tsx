@@ -28,8 +28,6 @@ export function Experiment({ experiment }: { readonly experiment: NonNullable<Le
 			.flatMap((block) => (block.kind === "show" ? views.filter(({ name }) => name === block.view) : []));
 		if (subject?.name === "shell") return run.terminal.open();
 		if (subject !== undefined) run.panels.setServiceView(subject.title);
-		// Experiments refer to the tabs.
-		run.panels.openDetails("service");
 	};
 	return (
 		<section className="summary-experiment">

@@ -100,7 +100,7 @@ export function AnswerPanel({ marking, state, rows }: AnswerPanelProps): ReactEl
 		await app.openSession(session, 0);
 		const { current } = app.state;
 		if (current === null) return;
-		current.panels.openDetails("checks");
+		current.panels.showEvents("checks");
 		await seekFirstViolation(current);
 	};
 	const openRun = async (): Promise<void> => {

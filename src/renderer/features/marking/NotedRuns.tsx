@@ -24,7 +24,7 @@ export function NotedRuns({ marking, assignment, hash }: NotedRunsProps): ReactE
 		const session = await app.attempt(marking.importRun(hash, run));
 		if (session === undefined) return;
 		await app.openSession(session, branch);
-		app.state.current?.panels.openDetails("notes");
+		app.state.current?.panels.setSide("notes");
 	};
 	if (runs.length === 0) return null;
 	return (

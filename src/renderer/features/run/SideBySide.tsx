@@ -8,28 +8,29 @@ import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { TabRowEnd } from "./frame/TabRowMenu.tsx";
 import { summariseChecks } from "./panels/check-summary.ts";
 import { ComparedWork } from "./panels/summary/WorkSummary.tsx";
 import { canAdvance } from "./state/commands/run-commands.ts";
 import { comparisonHeadline, whatIfHeadline } from "./state/comparison/comparison-text.ts";
 import type { RunComparison } from "./state/comparison/run-comparison.ts";
 import type { WhatIf } from "./state/comparison/what-if.ts";
-import { isAtEnd, isPlaying, listedUs, type StageView } from "./state/run-state.ts";
+import { isAtEnd, isPlaying, listedUs, type RunTab } from "./state/run-state.ts";
 import { StatusLine } from "./status/StatusLine.tsx";
 import { useIsInOutage } from "./status/use-is-in-outage.ts";
 import "./comparison.css";
 
 const labels = strings.comparison;
 /** These views show both runs themselves. */
-const jointViews: readonly StageView[] = ["changes", "charts"];
+const jointTabs: readonly RunTab[] = ["differences", "charts"];
 
 interface ComparisonProps {
 	readonly comparison: RunComparison;
 }
 
 export function SideBySide({ comparison, children }: ComparisonProps & { readonly children: ReactNode }): ReactElement {
-	const isJoint = useRunState((state) => jointViews.includes(state.stage));
-	const showsWork = useRunState(({ stage }) => stage === "charts");
+	const isJoint = useRunState((state) => jointTabs.includes(state.tab));
+	const showsWork = useRunState(({ tab }) => tab === "charts");
 	return (
 		<div className="side-by-side">
 			<div>
@@ -46,7 +47,8 @@ export function SideBySide({ comparison, children }: ComparisonProps & { readonl
 					</Pane>
 					<RunContext value={comparison.other} key={comparison.other.id}>
 						<Pane comparison={comparison} isCurrent={false}>
-							{children}
+							{/* The left run's menu serves both. */}
+							<TabRowEnd value={null}>{children}</TabRowEnd>
 						</Pane>
 					</RunContext>
 				</div>

@@ -20,6 +20,8 @@ import { unattendedEventsMax } from "./state/workbench-run.ts";
 import { TestPanel } from "./TestPanel.tsx";
 
 const labels = strings.workbench;
+/** The workbench never asks for it, so any other value is a new request. */
+const noSide = "guide";
 
 export function RunPanels(): ReactElement {
 	const workbench = useWorkbench();
@@ -27,16 +29,26 @@ export function RunPanels(): ReactElement {
 	const panel = useWorkbenchState((state) => state.panel);
 	const hasCode = useHasCode();
 	const tabs = workbenchPanels.filter((tab) => hasCode || tab !== "states");
-	// Selecting a node and other actions ask for Explore's side panels and its drawer, which tabs stand in for.
+	// Selecting a node and other actions ask for the run screen's side column and tabs, which these tabs stand in for.
 	useEffect(() => {
 		if (run === null) return;
-		if (panel !== "inspect") run.panels.setSide("nodes");
-		run.panels.showInDrawer(null);
+		if (panel !== "inspect") {
+			run.panels.setSide(noSide);
+			run.panels.showCluster();
+		}
+		let previous = run.state;
 		return run.store.subscribe(() => {
-			const { stage, side } = run.state;
-			const asksForClock = side === "overview" && run.selection.tool.kind === "clock";
-			if (stage === "steps") workbench.store.set({ panel: "steps" });
-			else if (side === "inspect" || side === "events" || asksForClock) workbench.store.set({ panel: "inspect" });
+			const { tab, eventsView, side } = run.state;
+			const asksForEvents = tab === "events" && previous.tab !== "events";
+			previous = run.state;
+			if (asksForEvents) {
+				workbench.store.set({ panel: eventsView === "steps" ? "steps" : "inspect" });
+				run.panels.setSide(noSide);
+				if (eventsView === "steps") run.panels.showCluster();
+			} else if (side === "selection" || (side === "home" && run.selection.tool.kind === "clock")) {
+				workbench.store.set({ panel: "inspect" });
+				run.panels.showCluster();
+			}
 		});
 	}, [workbench, run, panel]);
 	return (
@@ -71,7 +83,7 @@ function LimitNotice(): ReactElement | null {
 /** The panels whose buttons start a new run are not remounted for it, so that they keep the focus. */
 function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }): ReactElement {
 	const workbench = useWorkbench();
-	const showsEvents = useRunState(({ side }) => side === "events");
+	const showsEvents = useRunState(({ tab }) => tab === "events");
 	const runError = useStore(workbench.runs.store, (state) => state.runError);
 	const failedCheck = useStore(workbench.runs.store, (state) => state.outcome?.violation?.check);
 	const { id } = useRun();

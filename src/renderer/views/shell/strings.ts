@@ -4,8 +4,6 @@ import { formatThousands } from "../../../shared/units.ts";
 
 export const terminalStrings = {
 	title: "What the user sees",
-	/** In a comparison. */
-	tab: "Terminal",
 	label: (laptop: string) => `Terminal of ${laptop}`,
 	laptop: "Laptop",
 	log: "Commands and answers",

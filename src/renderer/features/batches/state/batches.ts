@@ -98,7 +98,7 @@ export class Batches {
 			this.#app.client.call("sweeps.open", { batch: sweep.batch, index, speed }),
 		);
 		if (opened === null) return;
-		if (rowResult(row) !== "passed") opened.panels.openDetails("checks");
+		if (rowResult(row) !== "passed") opened.panels.showEvents("checks");
 		this.#app.notify("note", strings.sweep.opened(runAt(sweep.layout.grid, index).seed), { runId: opened.id });
 	}
 

@@ -104,7 +104,7 @@ export class DesignController {
 		const run = host.state.current;
 		if (run === null) return;
 		this.#replaceLastRun(run.id);
-		run.panels.openDetails("overview");
+		run.panels.reset();
 		if (failure.eventIndex === null) seekViolationAtEnd(run, failure);
 		host.notify("warning", labels.paused, { runId: run.id });
 	}

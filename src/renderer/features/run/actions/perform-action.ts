@@ -71,7 +71,7 @@ export async function performAction(
 			return;
 		case "trace":
 			run.panels.setSearch(searchQueryFor(run, target));
-			run.panels.setSide("events");
+			run.panels.showEvents("all");
 			return;
 		case "pick":
 			if (target.kind === "node") run.selection.togglePicked(target.node);

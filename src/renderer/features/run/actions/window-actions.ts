@@ -13,13 +13,12 @@ import type { AppController } from "../../../app/app-controller.ts";
 import { openFileDialog } from "../../../app/import-files.ts";
 import { nextSpeed } from "../../../maths/speed-scale.ts";
 import { focusPanel } from "../../../parts/focus.ts";
-import { comparisonStages } from "../../../shell/app-state.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import { clockTool, selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { nextTimeBase, type SidePanelTab, type StageView, showsDetails } from "../state/run-state.ts";
+import { type EventsView, nextTimeBase, type RunTab, type SideView } from "../state/run-state.ts";
 import { clusterStateOf, cutOffCommand, flattenActions } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
 import { availableActions } from "./perform-action.ts";
@@ -58,25 +57,29 @@ const selectionShortcut =
 			);
 	};
 
-const showStage =
-	(stage: StageView): RunHandler =>
+const showTab =
+	(tab: RunTab): RunHandler =>
 	(run, app) => {
-		if (stage === "steps" && run.programNodes.length === 0) {
-			app.notify("note", strings.programSteps.noPrograms);
-			return;
-		}
-		if (!comparisonStages.includes(stage)) app.beside.close();
-		run.panels.setStage(stage);
+		if (tab === "branches") app.beside.close();
+		if (tab === "services" && viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
+		else run.panels.showTab(tab);
 	};
 
-const showServices: RunHandler = (run, app) => {
-	if (viewsForPlan(run.plan).length === 0) app.notify("note", strings.services.none);
-	else if (app.state.beside === null) run.panels.showService("");
-	else run.panels.setStage("services");
+const showEvents =
+	(view: EventsView): RunHandler =>
+	(run, app) => {
+		if (view === "steps" && run.programNodes.length === 0) app.notify("note", strings.programSteps.noPrograms);
+		else run.panels.showEvents(view);
+		requestAnimationFrame(() => focusPanel(".tab-view"));
+	};
+
+const toggleTable: RunHandler = ({ panels, state }) => {
+	panels.showCluster({ isTableShown: state.tab !== "cluster" || !state.isTableShown });
+	requestAnimationFrame(() => focusPanel(".tab-view"));
 };
 
 const showSide =
-	(side: SidePanelTab): RunHandler =>
+	(side: SideView): RunHandler =>
 	(run) => {
 		run.panels.setSide(side);
 		requestAnimationFrame(() => focusPanel());
@@ -139,31 +142,32 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	clearSelection: (run) => {
 		// One press ends one thing, so the panel stays while there is a selection or a tool to drop.
 		if (run.state.selection === null && run.selection.tool === selectTool) {
-			const hasPanel = run.state.side !== "overview" && !showsDetails(run.state);
+			const hasPanel = run.state.side !== "home";
 			if (run.state.mode === "watching" && !hasPanel && run.story.store.get().open === null) run.watch.stop();
-			else run.panels.closePanel();
+			else if (run.state.side !== "why") run.panels.setSide("home");
 		}
 		run.story.close();
+		run.causes.release();
 		run.selection.pick([]);
 		void run.selection.select(null);
 	},
 	searchEvents: (run) => {
-		run.panels.setSide("events");
+		run.panels.showEvents("all");
 		requestAnimationFrame(() => document.getElementById("event-search")?.focus());
 	},
-	showSplit: showStage("split"),
-	showTopology: showStage("topology"),
-	showTimeline: showStage("timeline"),
-	showServices,
-	showBranches: showStage("branches"),
-	showCharts: showStage("charts"),
-	showRequests: showStage("requests"),
-	showSteps: showStage("steps"),
-	showOverview: showSide("overview"),
-	showNodes: showSide("nodes"),
-	showEvents: showSide("events"),
-	showInspector: showSide("inspect"),
-	showChecks: showSide("checks"),
+	showCluster: showTab("cluster"),
+	showTimeline: showTab("timeline"),
+	showCharts: showTab("charts"),
+	showEventsTab: showTab("events"),
+	showServices: showTab("services"),
+	showBranches: showTab("branches"),
+	showRequests: showEvents("requests"),
+	showSteps: showEvents("steps"),
+	showTurningPoints: showEvents("turningPoints"),
+	showNodes: toggleTable,
+	showEvents: showEvents("all"),
+	showInspector: showSide("selection"),
+	showChecks: showEvents("checks"),
 	showNotes: writeNote,
 	showGuide: showSide("guide"),
 	showWhatIf: showSide("whatIf"),

@@ -73,7 +73,7 @@ export function BranchActions(): ReactElement {
 		else {
 			// The user selects one of several branches, or another session.
 			app.beside.close();
-			run.panels.setStage("branches");
+			run.panels.showTab("branches");
 		}
 	};
 	return (

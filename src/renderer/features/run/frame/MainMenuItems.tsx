@@ -8,7 +8,6 @@ import { strings } from "../../../strings.ts";
 import { canPlayFreely } from "../actions/free-play-actions.ts";
 import { canAdvance } from "../state/commands/run-commands.ts";
 import { BranchActions } from "./BranchMenu.tsx";
-import { ComparisonActionItems } from "./ComparisonMenus.tsx";
 import { WindowActionItem } from "./WindowActionItem.tsx";
 
 const labels = strings.explore;
@@ -17,12 +16,10 @@ export function MainMenuItems(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const isLive = useRunState((state) => canAdvance(state.run));
-	const isComparing = useStore(app.store, ({ beside }) => beside !== null);
 	// The editor would close a lesson or the marking.
 	const canEdit = useStore(app.store, ({ lesson, page }) => lesson === null && page !== "marking");
 	return (
 		<>
-			{isComparing && <ComparisonActionItems />}
 			<MenuColumn>
 				<ModeItems />
 				<SeedItems />

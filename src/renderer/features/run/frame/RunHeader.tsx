@@ -13,7 +13,6 @@ import { strings } from "../../../strings.ts";
 import { showsDesign } from "../../lessons/state/step-view.ts";
 import { variantName } from "../../start/state/contrasts.ts";
 import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
-import { showsDetails } from "../state/run-state.ts";
 import { BranchMenu } from "./BranchMenu.tsx";
 import { MainMenuItems } from "./MainMenuItems.tsx";
 import { NewNoteButton } from "./WatchButtons.tsx";
@@ -68,7 +67,7 @@ function RunButtons(): ReactElement {
 	const run = useRun();
 	const isWatching = useRunState((state) => state.mode === "watching");
 	const fileName = useStore(app.sessionFile.store, ({ file }) => file?.name);
-	const namesBranch = useRunState((state) => state.run.branch > 0 || showsDetails(state));
+	const namesBranch = useRunState((state) => state.run.branch > 0 || state.branches.length > 1);
 	return (
 		<>
 			{isWatching && <span className="watched-file">{fileName}</span>}

@@ -87,7 +87,7 @@ function Suggestion({ onlyExperiment }: { readonly onlyExperiment: string }): Re
 	);
 }
 
-function ActionButton({ action }: { readonly action: FreePlayAction }): ReactElement {
+export function ActionButton({ action }: { readonly action: FreePlayAction }): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const isDisabled = useRunState((state) => "disabledReason" in resolveLabAction(action, state));

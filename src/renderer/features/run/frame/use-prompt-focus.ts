@@ -3,6 +3,7 @@
  * letters are text and no shortcuts. Focus that the keyboard has moved stays where it is.
  */
 import { useEffect } from "react";
+import { flushSync } from "react-dom";
 import { isTextField } from "../../../keys.ts";
 import { focusActivePrompt, isInHelp } from "../../../parts/focus.ts";
 import { selectTool } from "../state/commands/tool.ts";
@@ -20,7 +21,18 @@ function isTypingElsewhere(): boolean {
 	return hasPopup() || isTextField(focused) || focused instanceof HTMLSelectElement || isInHelp(focused);
 }
 
-function watchInput({ terminal, selection }: RunController, signal: AbortSignal): void {
+/** Gives the side column back to the terminal. It is rendered on return, so that its prompt can take the focus. */
+export function unfoldTerminal({ story, causes, selection, panels }: RunController): void {
+	flushSync(() => {
+		story.close();
+		causes.release();
+		if (selection.tool.kind === "clock") selection.arm(selectTool);
+		panels.setSide("home");
+	});
+}
+
+function watchInput(run: RunController, signal: AbortSignal): void {
+	const { terminal, selection } = run;
 	let isPointerDown = false;
 	let isTabbing = false;
 	const mayReclaim = (): boolean => !signal.aborted && terminal.store.get().isPointerLed && !isTypingElsewhere();
@@ -43,6 +55,13 @@ function watchInput({ terminal, selection }: RunController, signal: AbortSignal)
 		if (isTabbing && isInTerminal(relatedTarget) && !isInTerminal(target)) terminal.setActive(false);
 		reclaimLater();
 	};
+	/** No command begins with a space, so with a folded terminal that key still plays and pauses. */
+	const takeKey = (key: string): boolean => {
+		if (focusActivePrompt()) return true;
+		if (key === " " || !terminal.store.get().isActive) return false;
+		unfoldTerminal(run);
+		return focusActivePrompt();
+	};
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const { key, ctrlKey, metaKey, target } = event;
 		isTabbing = key === "Tab";
@@ -55,7 +74,7 @@ function watchInput({ terminal, selection }: RunController, signal: AbortSignal)
 			selection.pick([]);
 			selection.arm(selectTool);
 			event.stopPropagation();
-		} else if (key.length === 1 && !ctrlKey && !metaKey && mayReclaim() && focusActivePrompt()) event.stopPropagation();
+		} else if (key.length === 1 && !ctrlKey && !metaKey && mayReclaim() && takeKey(key)) event.stopPropagation();
 		else terminal.store.set({ isPointerLed: false });
 	};
 	const capturing = { capture: true, signal };

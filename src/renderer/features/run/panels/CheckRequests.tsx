@@ -97,7 +97,7 @@ export function CheckRequests({ check }: { readonly check: CheckResultView }): R
 	const restarts = useRestarts(check);
 	if (requests.length + waits.length + restarts.length === 0) return null;
 	const showSteps = (request: FollowedRequest): void => {
-		run.panels.showInDrawer("steps");
+		run.panels.showEvents("steps");
 		void run.stepper.showRequest(request);
 	};
 	return (

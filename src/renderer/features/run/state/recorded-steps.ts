@@ -41,7 +41,7 @@ export async function stepRecorded(
 		seek(event.atUs);
 		// Keep an inspected node selected, so that the user sees what the step changes.
 		const { selection, side } = run.state;
-		if (selection?.kind !== "node" || side !== "inspect")
+		if (selection?.kind !== "node" || side !== "selection")
 			void run.selection.select({ kind: "event", index: event.index });
 	} else if (backwards) seek(0);
 	else if (run.canAdvance) run.showPresent();

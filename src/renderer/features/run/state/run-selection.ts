@@ -7,7 +7,7 @@ import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { Store } from "../../../state/store.ts";
 import { clockTool, partitionTool, selectTool, type Tool, type ToolState } from "./commands/tool.ts";
 import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./feeds/causality-refresh.ts";
-import { isSameFlight, type RunState, type Selection, showsDetails } from "./run-state.ts";
+import { isSameFlight, type RunState, type Selection } from "./run-state.ts";
 
 export class RunSelection {
 	/** Apart from the run's store, so that moving the pointer wakes no drawing or panel. */
@@ -34,8 +34,7 @@ export class RunSelection {
 			detail: null,
 			causality: selection?.kind === "event" ? store.get().causality : null,
 		});
-		if (selection === null && store.get().side === "inspect" && !showsDetails(store.get()))
-			store.set({ side: "overview" });
+		if (selection === null && store.get().side === "selection") store.set({ side: "home" });
 		if (selection?.kind !== "event") return;
 		this.#causalityRefresh.onSelected();
 		const loaded = await load(selection.index, signal).catch((error: unknown): LoadedEvent => {
@@ -47,14 +46,14 @@ export class RunSelection {
 
 	/** Selects an item and opens the inspector. */
 	inspect(selection: Selection, token?: SelectedToken): void {
-		this.#dependencies.store.set({ side: "inspect" });
+		this.#dependencies.store.set({ side: "selection" });
 		void this.select(selection, token);
 	}
 
-	/** Arms the Clock tool and selects a node, whose sliders then take the place of the overview. */
+	/** Arms the Clock tool and selects a node, whose sliders then take the place of the summary. */
 	showClock(node: number): void {
 		this.arm(clockTool);
-		this.#dependencies.store.set({ side: "overview" });
+		this.#dependencies.store.set({ side: "home" });
 		void this.select({ kind: "node", node });
 	}
 
@@ -77,6 +76,8 @@ export class RunSelection {
 	arm(tool: Tool): void {
 		if (tool.kind !== "partition") this.pick([]);
 		this.tools.set({ armed: tool });
+		// Tools work in the drawing.
+		if (tool.kind !== "select") this.#dependencies.store.set({ tab: "cluster", isTableShown: false });
 	}
 
 	/** Keeps the tool when another run of the lab replaces the displayed one, which can be well after the user's click. */
@@ -92,7 +93,7 @@ export class RunSelection {
 	adoptSliders({ selection, side, plan }: RunState): void {
 		const isCrowd = selection?.kind === "node" && labVisitorRate(plan, selection.node) !== undefined;
 		const hasSlider = isCrowd || selection?.kind === "link" || selection?.kind === "links";
-		if (hasSlider && side === "inspect") this.inspect(selection);
+		if (hasSlider && side === "selection") this.inspect(selection);
 	}
 
 	/** Sets the nodes that are selected for a partition. With none, it also disarms the tool. */

@@ -51,17 +51,15 @@ export type Selection =
 	| { readonly kind: "step"; readonly atUs: number; readonly text: string; readonly nodes: readonly number[] }
 	| null;
 
-/** Differences need a second run. */
-export type DrawerView = "timeline" | "charts" | "requests" | "steps" | "changes" | "branches";
+/** The view that fills the main area. Only a comparison has `terminal` and `differences`. */
+export type RunTab =
+	"cluster" | "timeline" | "charts" | "events" | "services" | "branches" | "terminal" | "differences";
 
-/**
- * What the main area shows. `topology` has the drawer closed, `split` has the timeline below the topology, and
- * `timeline` has it at full height. `services` is for a comparison, which has no side panel.
- */
-export type StageView = DrawerView | "topology" | "split" | "services";
+/** The list in the Events tab. */
+export type EventsView = "turningPoints" | "requests" | "steps" | "checks" | "all";
 
-export type SidePanelTab =
-	"overview" | "service" | "nodes" | "events" | "inspect" | "checks" | "notes" | "guide" | "whatIf";
+/** What the side column holds. `home` is the terminal if it is open, and otherwise the summary. */
+export type SideView = "home" | "selection" | "why" | "whatIf" | "notes" | "guide";
 
 export const timeBases = ["true", "local", "causal", "vector"] as const;
 /** The clock on the timeline's horizontal axis. */
@@ -143,23 +141,18 @@ export interface RunState {
 	readonly causality: Causality | null;
 	readonly positions: ReadonlyMap<number, Point>;
 	readonly lanes: LaneOrder;
-	/** The view in the main area. */
-	readonly stage: StageView;
-	/** A second view in the drawer, below the first. */
-	readonly below: DrawerView | null;
-	/** The open drawer's share (0 to 1) of the main area's height, unless it is full. */
-	readonly drawerRatio: number;
-	readonly isDrawerFull: boolean;
+	readonly tab: RunTab;
+	/** Branches stays in the tab row until the user closes it. */
+	readonly hasBranchesTab: boolean;
+	/** Cluster shows tables in place of the drawing. */
+	readonly isTableShown: boolean;
+	readonly eventsView: EventsView;
 	/** Title of the selected service view; empty for the first. */
 	readonly serviceView: string;
 	/** Markdown. A lesson's experiment, which replaces the lab's own in free play. */
 	readonly lessonExperiment: string | null;
 	readonly isExperimentDismissed: boolean;
-	/** The user has opened the details, which then stay when the drawer closes. See `showsDetails`. */
-	readonly hasDetails: boolean;
-	/** The active tab of the side panel. Without the details, the Overview is a short summary. */
-	readonly side: SidePanelTab;
-	readonly isSideWide: boolean;
+	readonly side: SideView;
 	readonly timeBase: TimeBase;
 	/** The user prefers single events to the nodes' states in the timeline. */
 	readonly isEveryEventChosen: boolean;
@@ -236,16 +229,14 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		causality: null,
 		positions: new Map(),
 		lanes: initialOrder(plan.nodes.length),
-		stage: "topology",
-		below: null,
-		drawerRatio: 0.4,
-		isDrawerFull: false,
+		tab: "cluster",
+		hasBranchesTab: false,
+		isTableShown: false,
+		eventsView: "turningPoints",
 		serviceView: "",
 		lessonExperiment: null,
 		isExperimentDismissed: false,
-		hasDetails: false,
-		side: "overview",
-		isSideWide: false,
+		side: "home",
 		timeBase: "true",
 		isEveryEventChosen: false,
 		search: "",
@@ -280,17 +271,6 @@ export function isSlowMotion(state: RunState): boolean {
 
 export function isRunningAhead({ run, runAhead }: RunState): boolean {
 	return runAhead !== null && run.mode === "running";
-}
-
-/** The first view in the drawer; null if the drawer is closed. */
-export function drawerViewOf({ stage }: Pick<RunState, "stage">): DrawerView | null {
-	if (stage === "topology" || stage === "services") return null;
-	return stage === "split" ? "timeline" : stage;
-}
-
-/** Whether the side column is wide and has all its tabs. It ignores `side`, so that no panel resizes the drawing. */
-export function showsDetails(state: Pick<RunState, "stage" | "hasDetails">): boolean {
-	return state.hasDetails || drawerViewOf(state) !== null;
 }
 
 /** Whether a new run is still loading its threads, so that no node has booted. */

@@ -62,11 +62,11 @@ test.each([
 	"a story pauses a run that is %s, and closing it restores the present, the panel and the mode",
 	async (mode, sent) => {
 		const { actions, run } = setUp({ mode });
-		run.panels.setSide("checks");
+		run.panels.setSide("guide");
 		await run.story.show(outage);
-		expect(run.state).toMatchObject({ cursorUs: 50, side: "overview" });
+		expect(run.state).toMatchObject({ cursorUs: 50, side: "why" });
 		run.story.close();
-		expect(run.state).toMatchObject({ cursorUs: null, side: "checks" });
+		expect(run.state).toMatchObject({ cursorUs: null, side: "guide" });
 		expect(actions).toEqual(sent);
 	},
 );
@@ -145,7 +145,7 @@ test("a selected message is drawn without a pause or another panel, until it is 
 	run.selection.inspect({ kind: "message", flight: { from: 0, sequence: 1 } });
 	await changed;
 	expect(run.story.store.get().open).not.toBeNull();
-	expect([run.state.cursorUs, run.state.side, actions]).toEqual([null, "inspect", []]);
+	expect([run.state.cursorUs, run.state.side, actions]).toEqual([null, "selection", []]);
 	run.selection.inspect(null);
 	expect(run.story.store.get().open).toBeNull();
 });

@@ -101,7 +101,7 @@ export function Timeline({ barPlace, layoutItems, isInLesson = false }: Timeline
 		</div>
 	);
 	return (
-		<section ref={box} className="timeline-box" aria-label={strings.stage.names.timeline}>
+		<section ref={box} className="timeline-box" aria-label={strings.tabs.names.timeline}>
 			{barPlace ? createPortal(bar, barPlace) : bar}
 			<DiagramCanvas canvas={canvas} diagram={diagram} />
 			{diagram && (diagram.isEveryEvent ? <EventText diagram={diagram} /> : <StateText diagram={diagram} />)}

@@ -170,7 +170,7 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 	};
 
 	return (
-		<section className="topology" aria-label={strings.stage.names.topology}>
+		<section className="topology" aria-label={strings.tabs.topology}>
 			{pair === undefined ? <ToolBar /> : <Announcement />}
 			<div
 				ref={containerRef}

@@ -16,7 +16,7 @@ import { useSeries } from "./use-series.ts";
 
 const labels = strings.charts;
 /** The lower one fits the drawer together with its title and its time axis. */
-const chartHeightsPx = { drawer: 120, full: 220 };
+const chartHeightPx = 220;
 
 const hasValues = ({ curves }: Pick<RunChart, "curves">): boolean =>
 	curves.some(({ values }) => values.some((value) => value !== null));
@@ -79,7 +79,6 @@ interface ChartProps {
 
 function Chart({ chart: { title, note: _, ...chart }, name, markUs }: ChartProps): ReactElement {
 	const { xs, curves, text } = chart;
-	const isFull = useRunState((state) => state.isDrawerFull) || name !== undefined;
 	return (
 		<div>
 			{name !== undefined && <h4>{name}</h4>}
@@ -89,7 +88,7 @@ function Chart({ chart: { title, note: _, ...chart }, name, markUs }: ChartProps
 					{...(markUs === undefined ? {} : { markX: markUs })}
 					xText={tickLabel}
 					xSteps={tickStepsUs}
-					heightPx={isFull ? chartHeightsPx.full : chartHeightsPx.drawer}
+					heightPx={chartHeightPx}
 				/>
 			) : (
 				<p className="soft">{labels.noValues}</p>

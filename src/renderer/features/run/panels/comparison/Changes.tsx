@@ -36,7 +36,7 @@ function ChangeTable({ comparison }: Pick<SectionProps, "comparison">): ReactEle
 	const differences = useStore(comparison.store, (state) => state.differences);
 	if (differences === null) return null;
 	return (
-		<Scroll label={strings.stage.names.changes} className="scroll changes">
+		<Scroll label={strings.tabs.names.differences} className="scroll changes">
 			<table>
 				<thead>
 					<tr>
@@ -170,7 +170,7 @@ function Events({ comparison }: Pick<SectionProps, "comparison">): ReactElement 
 	if (events === null) return null;
 	const goToDivergence = (): void => {
 		comparison.goToDivergence();
-		comparison.current.panels.setStage("split");
+		comparison.current.panels.showTab("timeline");
 	};
 	return (
 		<tbody>

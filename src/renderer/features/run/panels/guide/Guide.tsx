@@ -61,7 +61,7 @@ function GuideCode({ text, isBlock, mention }: GuideCodeProps): ReactElement {
 	const onClick = (): void => {
 		if (mention.kind === "run")
 			app.openDialog({ kind: "newRun", lab: run.plan.labId, sourceId: run.id, ...mention.options });
-		else if (mention.kind === "check") run.panels.setSide("checks");
+		else if (mention.kind === "check") run.panels.showEvents("checks");
 		else run.selection.inspect({ kind: "node", node: mention.node });
 	};
 	const hint = labels.linkActions[mention.kind];

@@ -81,7 +81,7 @@ function ChecksLink(): ReactElement {
 	const fallbackText = run.plan.checks.length === 0 ? labels.links.noChecks : "";
 	const { Icon = CircleDashed, tone = "quiet", text = fallbackText } = useCheckSummary() ?? {};
 	return (
-		<button type="button" onClick={() => run.panels.setSide("checks")}>
+		<button type="button" onClick={() => run.panels.showEvents("checks")}>
 			<Icon className={`tone-${tone}`} aria-hidden="true" />
 			<span>
 				<strong>{labels.links.checks}</strong> <span className={tone === "bad" ? "tone-bad" : undefined}>{text}</span>

@@ -121,7 +121,7 @@ function CheckResults(): ReactElement | null {
 	if (summary === null || (summary.status !== "failed" && !hasEnded)) return null;
 	const { Icon, tone, text } = summary;
 	return (
-		<button type="button" onClick={() => panels.setSide("checks")}>
+		<button type="button" onClick={() => panels.showEvents("checks")}>
 			<Icon className={`tone-${tone}`} aria-hidden="true" /> <strong className={`tone-${tone}`}>{text}</strong>
 		</button>
 	);

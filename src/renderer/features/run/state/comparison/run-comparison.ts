@@ -84,6 +84,7 @@ export class RunComparison {
 		this.current.sharedRange = null;
 		this.current.enter("working");
 		this.current.panels.setDivergence(null);
+		if (["terminal", "differences"].includes(this.current.state.tab)) this.current.panels.showCluster();
 		this.other.close();
 	}
 
@@ -99,6 +100,8 @@ export class RunComparison {
 	}
 
 	#onChange(): void {
+		const { eventsView, serviceView, timeBase, isEveryEventChosen } = this.current.state;
+		this.other.store.set({ eventsView, serviceView, timeBase, isEveryEventChosen });
 		// The other run may still be advancing towards the displayed time.
 		const recordedUs = Math.min(Math.floor(shownUs(this.current.state)), this.other.state.run.virtualUs);
 		const isInStep = this.whatIf !== null && this.current.state.cursorUs === null && this.other.canAdvance;

@@ -133,7 +133,7 @@ export class CauseFeed {
 	 */
 	pin(atUs = shownUs(this.#state)): void {
 		this.#pinned = { ...this.#state, cursorUs: atUs, isReplaying: false };
-		this.store.set({ held: null });
+		this.release();
 		this.#ask(this.#question?.symptoms ?? null);
 	}
 
@@ -174,9 +174,14 @@ export class CauseFeed {
 		this.#releaseOutside(shownUs(store.get()));
 	}
 
+	/** Ends the hold on an answer. */
+	release(): void {
+		this.store.set({ held: null });
+	}
+
 	#releaseOutside(nowUs: number): void {
 		const { held } = this.store.get();
-		if (held !== null && (nowUs < held.fromUs || nowUs >= held.atUs)) this.store.set({ held: null });
+		if (held !== null && (nowUs < held.fromUs || nowUs >= held.atUs)) this.release();
 	}
 
 	#schedule(isDelayed: boolean): void {

@@ -8,10 +8,8 @@ function setUp(labId = "ping") {
 	const store = new Store({
 		run: { session: "s" },
 		plan: { labId },
-		stage: "topology",
-		below: null,
-		isDrawerFull: false,
-		drawerRatio: 0.45,
+		tab: "cluster",
+		side: "home",
 	} as RunState);
 	const loaded: string[] = [];
 	const panels = new PanelController({
@@ -24,50 +22,37 @@ function setUp(labId = "ping") {
 	return { store, loaded, panels };
 }
 
-test("the drawer keeps its full height between its tabs, until it closes", () => {
+test("Branches stays in the tab row until it is closed", () => {
 	const { store, panels } = setUp();
-	panels.showInDrawer("timeline");
-	expect(store.get()).toMatchObject({ stage: "split", isDrawerFull: false });
-	panels.setStage("timeline");
-	panels.showInDrawer("charts");
-	expect(store.get()).toMatchObject({ stage: "charts", isDrawerFull: true });
-	panels.showInDrawer("timeline");
-	expect(store.get()).toMatchObject({ stage: "timeline", isDrawerFull: true });
-	panels.showInDrawer(null);
-	expect(store.get()).toMatchObject({ stage: "topology", isDrawerFull: false });
+	panels.showTab("branches");
+	panels.showTab("charts");
+	expect(store.get()).toMatchObject({ tab: "charts", hasBranchesTab: true });
+	panels.closeBranches();
+	expect(store.get()).toMatchObject({ tab: "charts", hasBranchesTab: false });
+	panels.showTab("branches");
+	panels.closeBranches();
+	expect(store.get()).toMatchObject({ tab: "cluster", hasBranchesTab: false });
 });
 
-test("a second view fills the window", () => {
-	const { store, panels } = setUp();
-	panels.setStage("split");
-	panels.showBelow("charts");
-	expect(store.get()).toMatchObject({ stage: "timeline", below: "charts", isDrawerFull: true });
-});
-
-test.each([0, 0.31, 0.45, 0.72, 1.2])("steps lead from a height of %d to the full drawer and back", (ratio) => {
-	const { store, panels } = setUp();
-	panels.setStage("split");
-	panels.resizeDrawer(ratio);
-	for (let step = 0; step < 7; step++) panels.stepDrawer(1);
-	expect(store.get()).toMatchObject({ stage: "timeline", isDrawerFull: true });
-	for (let step = 0; step < 7; step++) panels.stepDrawer(-1);
-	expect(store.get()).toMatchObject({ stage: "split", isDrawerFull: false, drawerRatio: 0.25 });
-});
-
-test("a new branch keeps the drawer, and another lab opens with the drawer closed", () => {
+test("a new branch keeps the tab and its list, and another lab opens with Cluster", () => {
 	const previous = setUp();
-	previous.panels.setStage("charts");
-	previous.panels.showBelow("timeline");
-	previous.panels.setSideWide(true);
+	previous.panels.showEvents("checks");
 	const [branch, otherLab] = [setUp(), setUp("gossip")];
 	for (const { panels } of [branch, otherLab]) panels.adopt(previous.store.get());
-	expect(branch.store.get()).toMatchObject({
-		stage: "charts",
-		below: "timeline",
-		isDrawerFull: true,
-		isSideWide: true,
-	});
-	expect(otherLab.store.get()).toMatchObject({ stage: "topology", below: null, isDrawerFull: false });
+	expect(branch.store.get()).toMatchObject({ tab: "events", eventsView: "checks" });
+	expect(otherLab.store.get().tab).toBe("cluster");
+});
+
+test.each([
+	["selection", "home"],
+	["why", "home"],
+	["whatIf", "whatIf"],
+	["guide", "guide"],
+] as const)("after %s, the side column of a new branch holds %s", (before, after) => {
+	const [previous, branch] = [setUp(), setUp()];
+	previous.panels.setSide(before);
+	branch.panels.adopt(previous.store.get());
+	expect(branch.store.get().side).toBe(after);
 });
 
 test("a new branch keeps the suggestion, or its dismissal, and another lab shows its own", () => {
@@ -82,10 +67,10 @@ test("a new branch keeps the suggestion, or its dismissal, and another lab shows
 
 test("branches and notes are loaded when their panels open", () => {
 	const { loaded, panels } = setUp();
-	panels.setStage("topology");
-	panels.setSide("checks");
+	panels.showTab("cluster");
+	panels.setSide("guide");
 	expect(loaded).toEqual([]);
-	panels.setStage("branches");
+	panels.showTab("branches");
 	panels.setSide("notes");
 	expect(loaded).toEqual(["sessions.describe", "notes"]);
 });

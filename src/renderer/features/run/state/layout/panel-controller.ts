@@ -3,20 +3,7 @@ import type { CallReply } from "../../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../../application/contract/client.ts";
 import type { Store } from "../../../../state/store.ts";
 import type { RunNotes } from "../notes/run-notes.ts";
-import {
-	type DrawerView,
-	drawerViewOf,
-	type RunState,
-	type SidePanelTab,
-	type StageView,
-	showsDetails,
-	type TimeBase,
-} from "../run-state.ts";
-
-/** The limits of the drawer's share of the height. Beyond the upper one, the drawer is full. */
-const drawerRatioMin = 0.25;
-const drawerRatioMax = 0.75;
-const drawerRatioStep = 0.1;
+import type { EventsView, RunState, RunTab, SideView, TimeBase } from "../run-state.ts";
 
 interface PanelDependencies {
 	readonly client: LabClient;
@@ -36,79 +23,52 @@ export class PanelController {
 		this.#store = dependencies.store;
 	}
 
-	setStage(stage: StageView): void {
-		const keepsHeight = stage !== "split" && drawerViewOf({ stage }) !== null;
-		const isDrawerFull = stage === "timeline" || (keepsHeight && this.#store.get().isDrawerFull);
-		this.#store.set({ stage, below: null, isDrawerFull });
-		if (stage === "branches") void this.refreshBranches();
+	showTab(tab: RunTab): void {
+		this.#store.set({ tab });
+		if (tab !== "branches") return;
+		this.#store.set({ hasBranchesTab: true });
+		void this.refreshBranches();
 	}
 
-	/** Shows a view at the drawer's current height; null closes the drawer. */
-	showInDrawer(view: DrawerView | null): void {
-		const isSplit = view === "timeline" && !this.#store.get().isDrawerFull;
-		this.setStage(isSplit ? "split" : (view ?? "topology"));
+	closeBranches(): void {
+		const { tab } = this.#store.get();
+		this.#store.set({ hasBranchesTab: false, tab: tab === "branches" ? "cluster" : tab });
 	}
 
-	/** Only for an open drawer. */
-	setDrawerFull(isDrawerFull: boolean): void {
-		const state = this.#store.get();
-		const timelineStage = isDrawerFull ? "timeline" : "split";
-		this.#store.set({ isDrawerFull, stage: drawerViewOf(state) === "timeline" ? timelineStage : state.stage });
+	/** Selects Cluster, with either its tables or its drawing. */
+	showCluster({ isTableShown = false } = {}): void {
+		this.#store.set({ tab: "cluster", isTableShown });
 	}
 
-	/** @param ratio the share of the height that the user asks for */
-	resizeDrawer(ratio: number): void {
-		this.setDrawerFull(ratio > drawerRatioMax + drawerRatioStep / 2);
-		this.#store.set({ drawerRatio: Math.min(Math.max(ratio, drawerRatioMin), drawerRatioMax) });
+	showEvents(eventsView: EventsView): void {
+		this.#store.set({ tab: "events", eventsView });
 	}
 
-	stepDrawer(direction: 1 | -1): void {
-		const { isDrawerFull, drawerRatio } = this.#store.get();
-		if (isDrawerFull) this.setDrawerFull(direction > 0);
-		else this.resizeDrawer(drawerRatio + direction * drawerRatioStep);
-	}
-
-	/** Shows a second view in the open drawer, which then needs the full height; null removes it. */
-	showBelow(below: DrawerView | null): void {
-		this.#store.set({ below });
-		if (below !== null) this.setDrawerFull(true);
-		if (below === "branches") void this.refreshBranches();
+	/** @param title empty for the view of the lab's subject */
+	showService(title: string): void {
+		this.#store.set({ tab: "services", serviceView: title });
 	}
 
 	/** Keeps the arrangement of the screen when another run replaces the displayed one. */
 	adopt(previous: RunState): void {
-		const { stage, below, isDrawerFull, drawerRatio, isSideWide, serviceView, timeBase, side } = previous;
-		const { hasDetails, lessonExperiment, isEveryEventChosen } = previous;
+		const { tab, hasBranchesTab, isTableShown, eventsView, serviceView, timeBase, side } = previous;
+		const { lessonExperiment, isEveryEventChosen } = previous;
 		// A reopened session has restored its own dismissal.
 		const isExperimentDismissed = previous.isExperimentDismissed || this.#store.get().isExperimentDismissed;
 		if (previous.plan.labId === this.#store.get().plan.labId)
-			this.#store.set({ stage, below, isDrawerFull, lessonExperiment, isExperimentDismissed });
-		this.#store.set({ hasDetails, drawerRatio, isSideWide, serviceView, timeBase, isEveryEventChosen });
+			this.#store.set({ tab, hasBranchesTab, isTableShown, eventsView, lessonExperiment, isExperimentDismissed });
+		this.#store.set({ serviceView, timeBase, isEveryEventChosen });
 		const { run } = this.#store.get();
 		// A saved session may belong to another student.
 		if (run.kind === "live" || run.session === previous.run.session) this.setReportAuthor(previous.handedInBy);
-		this.setSide(side === "inspect" ? "overview" : side);
+		// The selection and the story stay behind with their run.
+		this.setSide(side === "selection" || side === "why" ? "home" : side);
 	}
 
-	/** Widens the side column, which refits the drawing. */
-	openDetails(side: SidePanelTab): void {
-		this.#store.set({ hasDetails: true });
-		this.setSide(side);
-	}
-
-	closeDetails(): void {
-		this.setStage("topology");
-		this.#store.set({ hasDetails: false, side: "overview" });
-	}
-
-	/** Returns to the summary from a panel that was opened without the details. */
-	closePanel(): void {
-		if (!showsDetails(this.#store.get())) this.setSide("overview");
-	}
-
-	/** Shows a service view in the side panel. @param title empty for the view of the lab's subject */
-	showService(title: string): void {
-		this.#store.set({ side: "service", serviceView: title });
+	/** Returns to the screen with which a run opens. */
+	reset(): void {
+		this.showCluster();
+		this.setSide("home");
 	}
 
 	showLessonExperiment(markdown: string): void {
@@ -119,11 +79,7 @@ export class PanelController {
 		this.#store.set({ isExperimentDismissed });
 	}
 
-	setSideWide(isSideWide: boolean): void {
-		this.#store.set({ isSideWide });
-	}
-
-	setSide(side: SidePanelTab): void {
+	setSide(side: SideView): void {
 		this.#store.set({ side });
 		if (side === "notes") void this.#dependencies.notes.refresh();
 	}

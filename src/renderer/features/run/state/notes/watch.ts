@@ -33,7 +33,7 @@ export interface WatchState {
 interface WatchedRun {
 	readonly store: Store<RunState>;
 	readonly canAdvance: boolean;
-	readonly panels: Pick<PanelController, "setSide" | "closeDetails">;
+	readonly panels: Pick<PanelController, "setSide" | "reset">;
 	readonly selection: Pick<RunSelection, "pick" | "select">;
 	enter(mode: RunState["mode"]): void;
 	pause(): Promise<void>;
@@ -97,9 +97,9 @@ export class WatchController {
 			this.store.set({ origin: { cursorUs: this.#state.cursorUs } });
 			run.selection.pick([]);
 			void run.selection.select(null);
-			run.panels.closeDetails();
+			run.panels.reset();
 		}
-		run.panels.setSide("overview");
+		run.panels.setSide("home");
 		this.offer(0);
 		await this.#loading;
 		if (!this.#isWatching || this.#offeredAtUs !== 0) return;

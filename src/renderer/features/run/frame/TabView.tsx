@@ -1,0 +1,60 @@
+/** The view of one tab, for a single run or for one pane of a comparison. */
+import { type ComponentType, lazy, type ReactElement, useEffect } from "react";
+import { useRun, useRunState } from "../../../parts/context.ts";
+import { Menu, MenuItem } from "../../../parts/Menu.tsx";
+import { strings } from "../../../strings.ts";
+import { Terminal } from "../../../views/shell/Terminal.tsx";
+import { EventsTab } from "../panels/events/EventsTab.tsx";
+import { ServicesTab } from "../panels/ServicesTab.tsx";
+import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
+import type { RunTab } from "../state/run-state.ts";
+import { Timeline } from "../timeline/Timeline.tsx";
+import { Topology } from "../topology/Topology.tsx";
+import { TabRowMenu } from "./TabRowMenu.tsx";
+import { useKeptDraft } from "./use-kept-draft.ts";
+
+// A view with which a run can open is not lazy, because React delays the end of a suspension by up to 300 ms.
+const Branches = lazy(async () => ({ default: (await import("../panels/Branches.tsx")).Branches }));
+const Charts = lazy(async () => ({ default: (await import("../panels/charts/Charts.tsx")).Charts }));
+const Changes = lazy(async () => ({ default: (await import("../panels/comparison/Changes.tsx")).Changes }));
+
+const views: { readonly [tab in RunTab]: ComponentType } = {
+	cluster: Cluster,
+	timeline: Timeline,
+	charts: Charts,
+	events: EventsTab,
+	services: ServicesTab,
+	branches: Branches,
+	terminal: ComparedTerminal,
+	differences: Changes,
+};
+
+export function TabView({ tab }: { readonly tab: RunTab }): ReactElement {
+	const View = views[tab];
+	return <View />;
+}
+
+function Cluster(): ReactElement {
+	const { panels } = useRun();
+	const isTableShown = useRunState((state) => state.isTableShown);
+	if (!isTableShown) return <Topology />;
+	return (
+		<>
+			<TabRowMenu>
+				<Menu button={strings.topology.view}>
+					<MenuItem label={strings.tabs.showTable} shortcut="n" isOn onSelect={() => panels.showCluster()} />
+				</Menu>
+			</TabRowMenu>
+			<NodesPanel />
+		</>
+	);
+}
+
+/** Rendered once for each of the two runs. The user's actions apply to the leading one. */
+function ComparedTerminal(): ReactElement {
+	const run = useRun();
+	useEffect(() => run.terminal.showInComparison(), [run]);
+	useKeptDraft(run);
+	const send = run.sharedRange?.isLeading === true ? (lines: readonly string[]) => run.commands.enter(lines) : null;
+	return <Terminal run={run} input={run.terminal.input} send={send} />;
+}
