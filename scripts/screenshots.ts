@@ -130,11 +130,10 @@ async function exportReadmeClips(browser: Browser): Promise<void> {
 		const driver = new WindowDriver(page);
 		await page.locator(".card").first().waitFor();
 		await setScene(driver, readmeClip.scene);
-		await driver.showDetails();
 		await driver.showPanel("Nodes");
 		await driver.row("laptop").first().waitFor();
 		const names = await page.locator(".row-name").allTextContents();
-		await driver.button("Hide the details").click();
+		await driver.showDrawing();
 		for (const note of readmeClip.notes) await pinNote(driver, note, names.indexOf(note.node));
 		for (const colour of colourSchemes) {
 			const save = await chooseExport(page, "gif");

@@ -156,7 +156,7 @@ async function measureOpening(page: Page): Promise<{ readonly paintMs: number; r
 	await page.locator(".session-open").first().click();
 	await page.locator(".run-summary").waitFor();
 	const paintMs = performance.now() - startedMs;
-	await page.keyboard.press("1");
+	await page.keyboard.press("2");
 	await page.getByRole("list", { name: "Rows of the timeline" }).waitFor({ state: "attached" });
 	await page.evaluate(
 		() => new Promise((resolve) => (globalThis as unknown as PageGlobal).requestAnimationFrame(() => resolve(null))),

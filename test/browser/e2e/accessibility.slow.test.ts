@@ -35,12 +35,12 @@ test("the start page and the new-run dialog have no axe violations, and the star
 
 test("no view has axe violations, and the run screen respects reduced motion", async () => {
 	await startWithCrash();
-	await expectAccessible("closed drawer");
+	await expectAccessible("Cluster");
 	for (const view of ["Timeline", "Charts", "Requests"]) {
 		await driver.showView(view);
 		await expectAccessible(view);
 	}
-	for (const key of ["3", "5"]) {
+	for (const key of ["5", "6", "1"]) {
 		await driver.keyboard.press(key);
 		await expectAccessible(`view ${key}`);
 	}

@@ -75,7 +75,7 @@ test("a clicker runs ahead to each fault and returns, wherever the focus is, but
 		.locator(".turning-point-caption")
 		.getByText(/^At 5.0 s, the link .* was cut/)
 		.waitFor();
-	await stepTo("PageDown", ".details-button", "00:05.5");
+	await stepTo("PageDown", ".tab-row [aria-selected=true]", "00:05.5");
 	await stepTo("PageUp", ".scrubber :is(input, [role=slider])", "00:05.000");
 
 	await keyboard.press("F1");

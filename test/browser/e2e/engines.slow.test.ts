@@ -132,8 +132,7 @@ for (const { name, skipReason, open, isOneFile } of targets) {
 				await driver.waitFor("[role=combobox]:focus");
 				await driver.session.type("crash server-1\n");
 				await driver.waitFor(".lab", /server-1 is down/);
-				await driver.click("button", /^Timeline and details$/);
-				await driver.waitFor(".fault-row", /server-1 crashed/);
+				await driver.waitFor(".fault-row", /server-1 is down/);
 				await driver.session.type("n");
 				await driver.waitFor("tr", /server-1.*down/);
 				// WebKit draws its scrollbar over the content.

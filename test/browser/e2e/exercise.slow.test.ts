@@ -93,7 +93,7 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	expect(await page.locator(".level-failure").first().innerText()).toMatch(/^Seed \d{7,} fails.*did not\shave/s);
 	await page.locator(".level-failure").first().getByRole("button", { name: "Open the failing run" }).click();
 	await page.locator(".lab-head").getByText("Broadcast across partitions").waitFor();
-	await page.locator(".side").getByText("failed").first().waitFor();
+	await page.locator(".tab-view").getByText("failed").first().waitFor();
 });
 
 test("a student switches to Python, keeps the code of both languages across a reload, and sees an error at its line", async () => {

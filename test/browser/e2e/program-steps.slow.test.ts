@@ -12,7 +12,7 @@ test("a student follows a message from step to step, and reads the whole error o
 	await driver.showNodes();
 	await page.getByText("Messages in transit").click();
 	await page
-		.locator(".side")
+		.locator(".workspace")
 		.getByText(/^share #\d+/)
 		.first()
 		.waitFor();

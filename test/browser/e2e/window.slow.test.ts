@@ -90,8 +90,8 @@ test("links in a custom lab's guide inspect a node and prefill the new-run dialo
 	await driver.keyboard.press("g");
 	const guide = driver.page.getByRole("region", { name: "Guide" });
 	await guide.getByRole("button", { name: "web-3: show this node" }).click();
-	await driver.page.getByRole("tab", { name: "Inspect", selected: true }).waitFor();
-	await driver.page.locator(".panel[data-state=active]").getByText("web-3").first().waitFor();
+	await driver.page.getByRole("complementary", { name: "Inspect" }).waitFor();
+	await driver.page.locator(".side .panel").getByText("web-3").first().waitFor();
 	await driver.keyboard.press("g");
 	expect(await driver.axe()).toEqual([]);
 	await guide.getByRole("button", { name: '--at "9s crash web-4": set up this run' }).click();

@@ -53,7 +53,7 @@ async function expectHotReload(): Promise<void> {
 	await driver.start("budget-pdf", "Start paused");
 	await driver.runUntil("100ms");
 	const input = page.locator(".terminal textarea");
-	await driver.button("Open the terminal").click();
+	await driver.button(/^What the user sees/).click();
 	await input.fill("unsent text");
 
 	const component = checkout.file("src/renderer/views/shell/Prompt.tsx");

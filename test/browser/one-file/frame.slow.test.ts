@@ -109,8 +109,8 @@ test("a frame that hides its limits has working forms, and no download is called
 	const save = await selectExport(frame, "html");
 	await exportPreview(frame).getByRole("heading", { name: "Load balancing" }).waitFor();
 	await lab.saveFile(() => save.click());
-	await button("Timeline and details").click();
-	await frame.getByRole("tab", { name: "What if?" }).click();
+	await button("Menu").click();
+	await frame.getByRole("menuitem", { name: "What if?" }).click();
 	await frame.locator("#parameter-servers").fill("many");
 	await driver.keyboard.press("Enter");
 	await frame.locator(".what-if-foot").getByRole("alert").getByText("many").waitFor();

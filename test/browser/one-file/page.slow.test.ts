@@ -39,7 +39,7 @@ test("a replay opens in a sandboxed frame, and verifies on another worker", asyn
 	const { page } = await open('<iframe sandbox="allow-scripts" src="replay.html" width="1240" height="680"></iframe>');
 	const frame = page.frameLocator("iframe");
 	await frame.getByText("Replay", { exact: true }).click();
-	await page.keyboard.press("5");
+	await page.keyboard.press("6");
 	await frame.getByRole("button", { name: "Verify session" }).click();
 	await frame.getByText("Verified: all events match.").waitFor();
 	expect(await frame.locator("#page-notice").textContent()).toBe("");

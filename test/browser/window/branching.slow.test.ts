@@ -22,7 +22,7 @@ test("a command in a saved session starts a new branch and leaves the main branc
 	await driver.waitForRowState("web-4", "down");
 	await driver.waitForRowState("web-2", "up");
 	await driver.endRun();
-	await driver.keyboard.press("5");
+	await driver.keyboard.press("6");
 	const rows = driver.page.locator(".branch-row");
 	await expect.poll(() => rows.count(), eventually).toBe(2);
 	await rows.filter({ hasText: "main branch" }).getByRole("button", { name: "Show main branch" }).click();

@@ -16,7 +16,7 @@ const { driver, openRun } = setUpWindow({ recordsCanvas: true });
 async function openFrontDoor(state: Omit<DeclaredRun, "lab"> = {}): Promise<void> {
 	await openRun({ lab: "front-door", ...state });
 	await driver.keyboard.press("m");
-	await driver.keyboard.press("2");
+	await driver.keyboard.press("1");
 	await driver.page.locator(".topology-graph").waitFor();
 }
 
@@ -129,7 +129,7 @@ test("a duplicate message has its own symbol and is labelled in the legend, the 
 		.locator(".inspect-head", { hasText: /\(copy \d+\)/ })
 		.getByText("duplicate", { exact: true })
 		.waitFor();
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	await driver.page.locator(".timeline-legend", { hasText: "duplicate" }).waitFor();
 });
@@ -164,7 +164,7 @@ async function readLaneNames(): Promise<readonly string[]> {
 
 test("the timeline's axis switches between simulation time, node clocks, Lamport time and vector clocks", async () => {
 	await openFrontDoor({ commands: ["0s clock web-1 +1s"], time: "300ms" });
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	await expect
 		.poll(readLaneNames, eventually)
@@ -195,7 +195,7 @@ test("the timeline's axis switches between simulation time, node clocks, Lamport
 
 test("lanes are reordered and zoomed by keyboard, and every view highlights the selected event's causes and effects", async () => {
 	await openFrontDoor({ time: "300ms" });
-	await driver.keyboard.press("1");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	await driver.chooseMenuItem("Options", "Lanes…");
 	await driver.button("Move web-1 up").press("Enter");
@@ -228,7 +228,7 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 		};
 	};
 	expect(await readHighlights()).toEqual({ topology: [false, false], timeline: [false, false] });
-	await driver.showPanel("Events");
+	await driver.showView("All events");
 	// Early enough to have effects on other nodes.
 	await driver.page.locator("#event-search").fill("kind=messageDelivered text~/balancer#319/");
 	await driver.page.locator(".event-row", { hasText: "balancer#319 delivered" }).click();

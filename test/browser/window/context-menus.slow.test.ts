@@ -22,7 +22,7 @@ async function clickMenuItem(
 
 /** The value of a labelled field in the active panel. */
 const fieldValue = (name: string) =>
-	driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
+	driver.page.locator(".side .panel dl div", { hasText: name }).locator("dd").first();
 
 test("a node's context menu pauses, slows, crashes and restarts it, and sets its clock skew and drift", async () => {
 	await openRun({ lab: "front-door" });

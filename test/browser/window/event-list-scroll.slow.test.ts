@@ -36,7 +36,7 @@ function isCurrentEventVisible(): boolean {
 test("the event list follows scrubbing and stepping, and shows the selected event", async () => {
 	await openSession("door");
 	await driver.keyboard.press("End");
-	await driver.showPanel("Events");
+	await driver.showView("All events");
 	await driver.page.waitForFunction(isCurrentEventVisible);
 	const slider = driver.page.getByRole("slider", { name: "Time in the run" });
 	for (const timeUs of ["1500000", "5200000", "800000"]) {

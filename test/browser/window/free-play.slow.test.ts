@@ -47,7 +47,7 @@ test("in a small window, Inspect leaves room for the suggestion and the lab's ac
 	await driver.page.locator(".topology-key").waitFor({ state: "attached" });
 	await driver.waitForFrames(2);
 	await selectLowestNode();
-	await driver.page.getByRole("tab", { name: "Inspect" }).waitFor();
+	await driver.page.getByRole("complementary", { name: "Inspect" }).waitFor();
 	const suggestion = driver.page.locator(".free-play", { has: driver.button("Write the note") });
 	expect(await suggestion.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0);
 });
@@ -128,7 +128,7 @@ test("the narrow column has room for a selected node, and for closing a long ans
 	await driver.waitForFrames(2);
 	await selectLowestNode();
 	// The long suggestion comes first, and leaves room for the name and the buttons of the node.
-	expect((await page.locator(".side.has-bar").boundingBox())?.height).toBeGreaterThan(220);
+	expect((await page.locator("aside.side").boundingBox())?.height).toBeGreaterThan(220);
 });
 
 test("What if gives the drawings the whole height, and the scenario says that it keeps the change", async () => {

@@ -9,7 +9,7 @@ const { driver, openRun } = setUpWindow();
 
 /** Finds words and number-unit pairs that are split across lines, and fields that overflow their list. */
 function findLayoutProblems(): Promise<readonly string[]> {
-	return driver.page.locator(".panel[data-state=active] dl").evaluateAll((lists) => {
+	return driver.page.locator(".side .panel dl").evaluateAll((lists) => {
 		interface Box {
 			readonly top: number;
 			readonly left: number;
@@ -56,7 +56,7 @@ function findLayoutProblems(): Promise<readonly string[]> {
 }
 
 const fieldValue = (name: string) =>
-	driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
+	driver.page.locator(".side .panel dl div", { hasText: name }).locator("dd").first();
 
 test("the inspector never breaks a line inside a word or between a number and its unit, for a message, a link or a node", async () => {
 	await openRun({
@@ -64,7 +64,6 @@ test("the inspector never breaks a line inside a word or between a number and it
 		commands: ["0s clock web-2 +2500ms", "0s set link balancer web-2 floorUs 20ms"],
 		time: "300ms",
 	});
-	await driver.keyboard.press("2");
 	for (const name of ["balancer – web-2", "web-2"]) {
 		await driver.showPanel("Nodes");
 		await driver.row(name).getByRole("button", { name, exact: true }).press("Enter");
@@ -90,7 +89,6 @@ test("the inspector never breaks a line inside a word or between a number and it
 test("the inspector lists a paused node's inbox, which empties on resume", async () => {
 	await openRun({ lab: "front-door", commands: ["300ms pause web-1"], time: "600ms" });
 	await driver.waitForRowState("web-1", "paused");
-	await driver.keyboard.press("2");
 	await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).press("Enter");
 	const inbox = driver.page.locator(".block", {
 		has: driver.page.getByRole("heading", { name: "Inbox", exact: true }),

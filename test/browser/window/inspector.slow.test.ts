@@ -61,7 +61,7 @@ function clockDiffersFrom(clockBefore: string): boolean {
 
 test("the inspector shows a message's receipt, its processing and the messages sent in response", async () => {
 	await openAtEnd("carts");
-	await driver.showPanel("Events");
+	await driver.showView("All events");
 	await driver.page.locator("#event-search").fill("kind=messageDelivered node=web-1");
 	await driver.page.locator(".event-row", { hasNotText: "delivered" }).first().waitFor({ state: "detached" });
 	// Pick a request from the middle, because rows at the ends may still be loading. Use a click and a key, because the
@@ -157,7 +157,7 @@ test("the label beside the clock leads to a node's thread, and opened memory sta
 	await driver.button("one thread").click();
 	const note = page.locator(".node-thread").getByText(/^All nodes share one thread, because/);
 	await page.locator(".node-thread").getByText("Runs on").waitFor();
-	const [noteBox, sideBox] = [await note.boundingBox(), await page.locator(".side").boundingBox()];
+	const [noteBox, sideBox] = [await note.boundingBox(), await page.locator("aside.side").boundingBox()];
 	expect(noteBox!.y + noteBox!.height).toBeLessThanOrEqual(sideBox!.y + sideBox!.height);
 	expect(await page.locator(".tree-row").count()).toBe(0);
 

@@ -44,7 +44,7 @@ test("the menu, buttons, shortcut and palette explain why a crashed node cannot 
 });
 
 test("charts shrink with the window and extend to the current time", async () => {
-	await driver.keyboard.press("6");
+	await driver.keyboard.press("3");
 	const charts = driver.page.locator(".charts");
 	await charts.locator("canvas").nth(2).waitFor();
 	const measureWidths = (): Promise<{ readonly needed: number; readonly available: number }> =>
@@ -102,7 +102,7 @@ test("every branch has a unique name that is the same everywhere", async () => {
 	await driver.keyboard.press("m");
 	await driver.chooseMenuItem("Menu", "New branch here");
 	await driver.page.locator(".branch-menu", { hasText: "branch 2" }).waitFor();
-	await driver.keyboard.press("5");
+	await driver.keyboard.press("6");
 	const rows = driver.page.locator(".branch-row");
 	await rows.nth(2).waitFor();
 	// How a branch went follows its name.

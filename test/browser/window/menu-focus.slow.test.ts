@@ -31,7 +31,7 @@ test("a menu stays open when a new run's screen or a shortcut focuses the side p
 	await openMenuBeforeNextFrame(async () => {
 		await driver.keyboard.press("f");
 		await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
-		await driver.page.locator(".side table").first().waitFor();
+		await driver.page.locator(".workspace table").first().waitFor();
 	});
 	expect.soft(await menu.count(), "after the start").toBe(1);
 

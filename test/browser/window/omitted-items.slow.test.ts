@@ -28,7 +28,7 @@ test("the thumbnail, scrubber and timeline show how many items they omit, and zo
 	await driver.openSession("much");
 	await driver.page.getByTitle(/^\d+ older faults and commands not marked here$/).waitFor();
 	expect(await driver.page.getByTitle(/older faults/).getAttribute("aria-label")).toBe("Time in the run");
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	const timelineFoot = driver.page.locator(".timeline-foot");
 	await driver.button("Whole run").click();

@@ -92,14 +92,14 @@ test("the topology keeps its zoom and centre when the window is resized", async 
 	await expect.poll(readLargerViewport, eventually).toMatchObject({ zoom, middle });
 });
 
-test("the topology keeps its zoom and centre when the user fills the window with the timeline, or opens the drawer", async () => {
+test("the topology keeps its zoom and centre when the user visits another tab, or resizes the window", async () => {
 	const { zoom, middle } = await zoomAndPan();
-	await driver.keyboard.press("3");
-	await driver.page.locator(".topology-graph").waitFor({ state: "detached" });
 	await driver.keyboard.press("2");
+	await driver.page.locator(".topology-graph").waitFor({ state: "detached" });
+	await driver.keyboard.press("1");
 	await expect.poll(readViewport, eventually).toMatchObject({ zoom, middle });
-	const readSplitViewport = await resizeAndWatch(() => driver.keyboard.press("1"));
-	await expect.poll(readSplitViewport, eventually).toMatchObject({ zoom, middle });
+	const readResizedViewport = await resizeAndWatch(() => driver.page.setViewportSize({ width: 1100, height: 640 }));
+	await expect.poll(readResizedViewport, eventually).toMatchObject({ zoom, middle });
 });
 
 test("the topology keeps its zoom and centre when undo creates a branch", async () => {

@@ -33,7 +33,7 @@ const readModelPosition = (nodeIndex: number) =>
 test("a dragged node and a hidden lane are restored when the session is reopened", async () => {
 	await openRun({ lab: "front-door" });
 	await driver.keyboard.press("m");
-	await driver.keyboard.press("2");
+	await driver.keyboard.press("1");
 	const nodeIndex = (await driver.nodeNames()).indexOf("web-3");
 	const initialPosition = await readModelPosition(nodeIndex);
 	const dragStart = await driver.positionOf("web-3");
@@ -44,7 +44,7 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	await driver.page.mouse.up();
 	const draggedPosition = await readModelPosition(nodeIndex);
 	expect(Math.hypot(draggedPosition.x - initialPosition.x, draggedPosition.y - initialPosition.y)).toBeGreaterThan(40);
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.chooseMenuItem("Options", "Lanes…");
 	await driver.page.getByRole("checkbox", { name: "web-5", exact: true }).click();
 	await driver.keyboard.press("Escape");
@@ -58,10 +58,9 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	await driver.endRun();
 	await driver.home();
 	await driver.openSession();
-	await driver.keyboard.press("2");
-	await driver.showDetails();
+	await driver.keyboard.press("1");
 	await expect.poll(() => readModelPosition(nodeIndex), eventually).toEqual(draggedPosition);
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.page.getByText("1 lane hidden").waitFor();
 });
 
@@ -165,7 +164,7 @@ test("a verification shows progress and can be cancelled", async () => {
 	const busyArgs = ["front-door", "--set", "servers=20", "--set", "ratePerSecond=2000"];
 	await record(join(fixture.library, "busy.quorate"), busyArgs);
 	await fixture.openSession("busy");
-	await driver.keyboard.press("5");
+	await driver.keyboard.press("6");
 	const progressLabel = cancelOnFirstProgress();
 	await driver.button("Verify session").click();
 	const job = driver.page.locator(".jobs .notice");

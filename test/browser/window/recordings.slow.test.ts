@@ -66,14 +66,14 @@ test("a saved session can be replayed, paused and played to its end, showing the
 });
 
 async function compareWith(name: string): Promise<void> {
-	await driver.keyboard.press("5");
+	await driver.keyboard.press("6");
 	await driver.button(`Compare session ${name} with this`).click();
 	await driver.page.getByRole("region", { name: "Differences" }).waitFor();
 }
 
 test("a compared session shows its end time only while the viewed time is past that end", async () => {
 	await compareWith("short");
-	await driver.showView("Topology");
+	await driver.showView("Cluster");
 	await driver.keyboard.press("End");
 	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
 	const endedLabel = driver.page
@@ -125,7 +125,7 @@ test("events are searched by node, kind and text; an invalid query shows an erro
 });
 
 test("the chart tables show p50 at most p99, a load between 0 and 1, and lost messages only after the crash", async () => {
-	await driver.keyboard.press("6");
+	await driver.keyboard.press("3");
 	const chart = (title: string) =>
 		driver.page.locator(".chart", { has: driver.page.getByRole("heading", { name: title }) });
 	const readChartTable = async (title: string): Promise<readonly (readonly number[])[]> => {

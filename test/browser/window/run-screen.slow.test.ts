@@ -1,7 +1,5 @@
-/** The frame of the run screen: the topology's share of the window, the number of controls, the drawer and the panel. */
+/** The frame of the run screen: the topology's share of the window, the number of controls, the tabs and the side column. */
 import { expect, test } from "vitest";
-import { type WindowActionEntry, windowActions } from "../../../src/application/contract/window-actions.ts";
-import { required } from "../../../src/shared/errors.ts";
 import { findClipped } from "../../support/browser/clipping.ts";
 import { sample } from "../../support/depth.ts";
 import { labIds } from "../../support/runs/lab-run.ts";
@@ -24,7 +22,7 @@ const labs = sample(labIds, [
 	"ping",
 	"ten-thousand-drives",
 ]);
-const controlSelector = ".lab :is(button, a, input, select, summary, hr[tabindex]):visible";
+const controlSelector = ".lab :is(button:not([role=tab]), [role=tablist], a, input, select, summary):visible";
 
 async function boxOf(selector: string): Promise<{ x: number; y: number; width: number; height: number }> {
 	const box = await driver.page.locator(selector).boundingBox();
@@ -33,13 +31,13 @@ async function boxOf(selector: string): Promise<{ x: number; y: number; width: n
 }
 
 // One test, because a reload for each lab would double the time.
-test("a lab opens with 60% of the window for the topology and its terminal, and at most 26 controls", async () => {
+test("a lab opens with 60% of the window for the cluster and its terminal, and at most 26 controls", async () => {
 	for (const lab of labs) {
 		await openRun({ lab, freePlay: true });
 		await driver.button("Play").waitFor();
 		for (const size of sizes) {
 			await driver.page.setViewportSize(size);
-			const parts = await driver.page.locator(".topology, .terminal").all();
+			const parts = await driver.page.locator(".tabbed, .terminal").all();
 			const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
 			const area = boxes.reduce((sum, box) => sum + (box === null ? 0 : box.width * box.height), 0);
 			expect(area / (size.width * size.height), lab).toBeGreaterThanOrEqual(0.6);
@@ -57,71 +55,82 @@ test("no fault, panel, selection or story resizes the topology", async () => {
 	const first = await boxOf(".topology");
 	await driver.command("crash server-*");
 	await driver.runUntil("7s");
-	const tabsByAction = {
-		showServices: "Raft",
-		showEvents: "Events",
-		showChecks: "Checks",
-		showNotes: "Notes",
-		showGuide: "Guide",
-		showWhatIf: "What if?",
-		showInspector: "Inspect",
-		showNodes: "Nodes",
-	};
-	for (const [id, name] of Object.entries(tabsByAction)) {
-		const action: WindowActionEntry | undefined = windowActions.find((candidate) => candidate.id === id);
-		await keyboard.press(required(action?.keys?.[0], id));
-		await page.getByRole("tab", { name, selected: true }).waitFor();
+	for (const name of ["Notes", "Guide", "What if?", "Inspect"]) {
+		await driver.showPanel(name);
+		await page.getByRole("complementary", { name }).waitFor();
 		expect(await boxOf(".topology"), name).toEqual(first);
 		await driver.button("Close the panel").click();
 	}
-	await keyboard.press("n");
-	await driver.button("server-1").click();
-	await keyboard.press("i");
-	await page.locator(".inspect-head", { hasText: "server-1" }).waitFor();
+	const { x, y } = await driver.positionOfIndex(0);
+	await page.mouse.click(x, y);
+	await page.getByRole("complementary", { name: "Inspect" }).waitFor();
 	expect(await boxOf(".topology")).toEqual(first);
 	await keyboard.press("Escape");
 	await page.locator(".run-summary").waitFor();
+	await driver.showView("Charts");
 	await driver.button("Show why").click();
 	await page.locator(".story").waitFor();
 	expect(await boxOf(".topology")).toEqual(first);
-
-	await driver.showDetails();
-	const withDetails = await boxOf(".topology");
-	for (const name of Object.values(tabsByAction)) {
-		await driver.showPanel(name);
-		expect(await boxOf(".topology"), name).toEqual(withDetails);
-	}
 });
 
-test("the controls of release 0.6 are all in view, in a menu, or among the details", async () => {
+test("digits and arrows select the tabs, only one view is mounted, and what closes returns the focus", async () => {
 	const { page, keyboard } = driver;
-	await openRun({ lab: "budget-pdf", freePlay: true, time: "1s" });
-	for (const name of ["Undo", "Export…", "Step back", "Play", "Next event"]) await driver.button(name).waitFor();
-	const expectItems = async (menu: string, items: readonly string[]): Promise<void> => {
-		await driver.button(menu).click();
-		for (const item of items) await driver.menuItem(item).waitFor();
-		await keyboard.press("Escape");
-	};
-	await expectItems("Menu", [
-		...["Play the scenario", "Dismiss the suggestion", "Copy seed", "Run with another seed…"],
-		...["New branch here", "Show all branches", "Compare branches", "Save as scenario", "End run"],
-		...["Sweep…", "Find a failure…", "Large", "Light or dark", "Help", "Show all keys"],
-	]);
-	await expectItems("Go to", ["Go to start", "a time", "a check fails"]);
-	await driver.button("Open the terminal").click();
-	await page.getByLabel("Command, laptop").waitFor();
-	await driver.showDetails();
-	await expectItems("More panels", [
-		"Inspect",
-		"What if?",
-		"Checks",
-		"Nodes",
-		"Events",
-		"Notes",
-		"Guide",
-		"Widen panel",
-	]);
-	for (const name of ["Timeline", "Charts", "Requests", "main branch"]) await driver.button(name).waitFor();
+	const selectedTab = (): Promise<string> => page.locator(".tab-row [aria-selected=true]").innerText();
+	const focusedText = (): Promise<string[]> => page.locator(":focus").allInnerTexts();
+	await openRun({ lab: "leader-election", freePlay: true, time: "1s" });
+	for (const [index, name] of ["Cluster", "Timeline", "Charts", "Events", "Services", "Branches"].entries()) {
+		await keyboard.press(String(index + 1));
+		await expect.poll(selectedTab, eventually).toBe(name);
+		for (const [selector, tab] of [
+			[".topology", "Cluster"],
+			[".free-play", "Cluster"],
+			[".timeline-box", "Timeline"],
+		] as const)
+			expect(await page.locator(selector).count(), `${selector} in ${name}`).toBe(Number(name === tab));
+		expect(await page.locator(".side-top").count()).toBe(Number(name !== "Cluster"));
+	}
+	await driver.button("Close Branches").click();
+	await expect.poll(selectedTab, eventually).toBe("Cluster");
+	await driver.tab("Cluster").press("ArrowRight");
+	await expect.poll(selectedTab, eventually).toBe("Timeline");
+
+	await driver.button("Undo").press("6");
+	await driver.button("Close Branches").press("Enter");
+	await expect.poll(focusedText, eventually).toEqual([expect.stringContaining("Undo")]);
+	await driver.button("Export…").press("w");
+	await driver.button("Close the panel").press("Enter");
+	await expect.poll(focusedText, eventually).toEqual([expect.stringContaining("Export")]);
+});
+
+test("the timeline keeps its zoom while another tab is shown", async () => {
+	const { page } = driver;
+	await openRun({ lab: "ping", time: "2s" });
+	await driver.showView("Timeline");
+	await driver.button("Close-up").click();
+	await driver.showView("Charts");
+	await driver.showView("Timeline");
+	await page.getByRole("button", { name: "Close-up", pressed: true }).waitFor();
+});
+
+test("the terminal folds to a bar for a selection, and Esc, typing or a click restores it with its text", async () => {
+	const { page, keyboard } = driver;
+	const prompt = page.getByRole("textbox", { name: "Command, laptop" });
+	const bar = driver.button(/^What the user sees/);
+	await openRun({ lab: "one-computer", freePlay: true, time: "2s" });
+	const { x, y } = await driver.positionOf("a1");
+	await prompt.click();
+	await keyboard.type("ec");
+	const width = (await boxOf(".stage")).width;
+	for (const restore of [() => keyboard.press("Escape"), () => keyboard.type("h"), () => bar.click()]) {
+		await page.mouse.click(x, y);
+		await bar.waitFor();
+		expect(await prompt.count()).toBe(0);
+		expect((await boxOf(".stage")).width).toBe(width);
+		await restore();
+		await prompt.and(page.locator(":focus")).waitFor();
+		expect(await page.locator("aside.side").count()).toBe(0);
+	}
+	expect(await prompt.inputValue()).toBe("ech");
 });
 
 test("the summary repairs a whole shard at once, and keeps the outage and its check in view", async () => {
@@ -158,52 +167,23 @@ test("four faults and their repairs stay in view between a long Try this and a n
 	}
 });
 
-test("the drawer is resized by pointer and keyboard, holds a second view, and closes to the topology's first size", async () => {
-	const { page, keyboard } = driver;
-	await openRun({ lab: "ping" });
-	const closed = await boxOf(".topology");
-	await driver.button("Timeline and details").click();
-	const handle = page.getByRole("separator", { name: "Height of the drawer" });
-	const middleY = closed.y + closed.height / 2;
-	await handle.hover();
-	await page.mouse.down();
-	await page.mouse.move(closed.width / 2, middleY, { steps: 3 });
-	await page.mouse.up();
-	await expect.poll(async () => (await boxOf(".drawer")).y, eventually).toBeCloseTo(middleY, -1);
-	for (let presses = 0; presses < 4; presses++) await handle.press("ArrowUp");
-	await page.locator(".topology").waitFor({ state: "detached" });
-	await keyboard.press("ArrowDown");
-	await page.locator(".topology").waitFor();
-
-	await driver.button("Options").click();
-	await driver.menuItem("Add a view below").press("ArrowRight");
-	await driver.menuItem("Charts").press("Enter");
-	await page.locator(".charts").waitFor();
-	expect((await boxOf(".charts")).y).toBeGreaterThan((await boxOf(".timeline-canvas")).y);
-	await driver.button("Hide the details").click();
-	expect(await boxOf(".topology")).toEqual(closed);
-});
-
-test("a new branch keeps the drawer and the wide panel, and the branch menu leads back and compares", async () => {
-	const { page, keyboard } = driver;
-	await openRun({ lab: "leader-election", time: "300ms" });
-	await keyboard.press("4");
-	await page.getByRole("tab", { name: "Raft", selected: true }).waitFor();
-	await driver.showDetails();
-	const narrow = await boxOf(".side");
-	await driver.chooseMenuItem("More panels", "Widen panel");
+test("a new branch keeps the tab, and a comparison has one row of tabs for both runs", async () => {
+	const { page } = driver;
+	await openRun({ lab: "leader-election", freePlay: true, time: "300ms" });
 	await driver.showView("Charts");
-	await driver.chooseMenuItem("Menu", "New branch here");
+	await driver.pressKey("f");
 	await page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await page.locator(".charts").waitFor();
-	expect((await boxOf(".side")).width).toBeGreaterThan(1.5 * narrow.width);
-	expect(await findClipped(page)).toEqual([]);
 
 	await page.locator(".branch-menu").click();
 	await page.getByRole("menuitemradio", { name: /^main branch/ }).click();
-	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
-	await driver.chooseMenuItem("Menu", "Compare branches");
+	await page.locator(".branch-menu", { hasText: "main branch" }).click();
+	await driver.menuItem("Compare branches").click();
 	await page.getByRole("region", { name: "Differences" }).waitFor();
-	await driver.showView("Raft");
+	const tabs = ["Cluster", "Timeline", "Charts", "Events", "Services", "Differences"];
+	expect(await page.getByRole("tab").allInnerTexts()).toEqual(tabs);
+	await driver.showView("Services");
 	await expect.poll(() => page.locator(".service-view").count(), eventually).toBe(2);
+	await driver.chooseMenuItem("Tools", "Crash");
+	await expect.poll(() => page.locator(".topology").count(), eventually).toBe(2);
 });

@@ -43,21 +43,21 @@ test("a left click on a node or a link shows its actions as buttons, and keeps a
 	await openNotes();
 	await driver.page.getByRole("textbox", { name: "Add note" }).fill("half a thought");
 	// While Notes is open, a click chooses the note's node instead.
-	await driver.showPanel("Overview");
+	await driver.button("Close the panel").click();
 	await driver.page.mouse.click(web1.x, web1.y);
 	await action("Pause").waitFor();
 	await action("Crash").click();
 	await action("Restart").waitFor();
 	await openNotes();
 	expect(await driver.page.getByRole("textbox", { name: "Add note" }).inputValue()).toBe("half a thought");
-	await driver.showPanel("Overview");
+	await driver.button("Close the panel").click();
 	await driver.page.mouse.click((balancer.x + web1.x) / 2, (balancer.y + web1.y) / 2);
 	await action("Cut link").click();
 	await action("Heal link").waitFor();
 });
 
 test("the timeline follows the time with content while playing, and zooms to single messages when paused", async () => {
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	const status = driver.page.locator(".timeline-note");
 	await driver.keyboard.press(" ");
@@ -69,7 +69,7 @@ test("the timeline follows the time with content while playing, and zooms to sin
 
 test("a cut link appears in the timeline as a bar with a text alternative, and clicking the bar selects the link", async () => {
 	await driver.command("cut balancer web-2");
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	const faultList = driver.page.getByRole("list", { name: "Lasting faults" });
 	await driver.keyboard.press(" ");

@@ -102,7 +102,7 @@ test("in a comparison, a dropped file reaches both runs", async () => {
 	await openComputer();
 	await driver.showPanel("What if?");
 	await driver.button("Only one copy of each block").click();
-	await driver.page.locator(".comparison").waitFor();
+	await driver.page.locator(".side-by-side").waitFor();
 	await driver.showView("Terminal");
 	await dropFromDisk(driver.page, [makeFile("notes.txt", "milk\n")], terminal.root.first());
 	await terminal

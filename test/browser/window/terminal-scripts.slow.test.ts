@@ -15,7 +15,7 @@ const isInView = (locator: Locator): Promise<boolean> =>
 test("the prompt and the user's answer stay in view while the script goes on", async () => {
 	const { page, keyboard } = driver;
 	await openRun({ lab: "budget-pdf", freePlay: true, time: "5s" });
-	await driver.button("Open the terminal").click();
+	await driver.button(/^What the user sees/).click();
 	const field = page.getByRole("textbox", { name: "Command, laptop" });
 	await field.and(page.locator(":focus")).waitFor();
 	await keyboard.type("help\n");
@@ -37,14 +37,14 @@ test("the prompt and the user's answer stay in view while the script goes on", a
 	expect(await driver.axe()).toEqual([]);
 
 	await driver.button("Close the terminal").click();
-	await driver.button("Open the terminal").click();
+	await driver.button(/^What the user sees/).click();
 	expect(await field.inputValue()).toBe("ls");
 });
 
 test("a line that waits during a crash of the laptop gets no answer, and the next one is kept", async () => {
 	const { page, keyboard } = driver;
 	await openRun({ lab: "budget-pdf", commands: ["3500ms ask laptop ls", "3501ms crash laptop"], time: "4s" });
-	await driver.button("Open the terminal").click();
+	await driver.button(/^What the user sees/).click();
 	await page.getByText("No answer: laptop crashed.").waitFor();
 	await page.getByText("laptop is down. Repair it").waitFor();
 	await keyboard.type("date\n");

@@ -102,7 +102,7 @@ test("letters typed after a click reach the prompt, until the user leaves with E
 		() => driver.button("Crash").click(),
 		() => page.mouse.click(first.x, first.y),
 		() => page.mouse.click(second.x, second.y),
-		() => page.getByRole("tab", { name: "Overview" }).click(),
+		() => page.getByRole("tab", { name: "Cluster" }).click(),
 		() => page.locator(".status-sentence").click(),
 		async () => {
 			await page.mouse.click(second.x, second.y, { button: "right" });

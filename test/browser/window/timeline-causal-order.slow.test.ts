@@ -44,7 +44,7 @@ async function dragTimeline(deltaPx: number): Promise<void> {
 
 test("a busy live run shows its newest events in causal order, with a count, and keeps updating", async () => {
 	await openRun({ lab: "front-door", time: "1s" });
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	// Slow down, so that the run cannot end before the assertions on a slow computer.
 	for (let presses = 0; presses < 2; presses++) await driver.keyboard.press("<");
 	await driver.speed.filter({ hasText: /^0\.[1-5]\d?×$/ }).waitFor();
@@ -68,7 +68,7 @@ test("a busy live run shows its newest events in causal order, with a count, and
 
 test("a paused session shows the events near the viewed time, and dragging or zooming reveals the others", async () => {
 	await openSession("door");
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.orderBy("Lamport time");
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
 	await driver.clock.filter({ hasText: /^00:01\.5/ }).waitFor();

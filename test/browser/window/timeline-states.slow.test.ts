@@ -1,4 +1,4 @@
-/** The timeline of states in the drawer: its ranges, pointer and keys, and when it gives way to every event. */
+/** The timeline of states: its ranges, pointer and keys, and when it gives way to every event. */
 import { expect, test } from "vitest";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { required } from "../../../src/shared/errors.ts";
@@ -31,7 +31,7 @@ test("the whole run grows during play, names a brief crash, and moves the clock 
 		commands: ["2s crash server-2", "2010ms restart server-2"],
 		time: "4s",
 	});
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await pressed("Whole run").waitFor();
 	await findText("active");
 	const tick = await findText("2 s");
@@ -57,7 +57,7 @@ test("the whole run grows during play, names a brief crash, and moves the clock 
 
 test("a close-up has arrows that keys and clicks select, and zooming out returns to the whole run", async () => {
 	await openRun({ lab: "ping", seed: 1, time: "2s" });
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await note(/Zoom in to see the messages/).waitFor();
 	await driver.button("Close-up").click();
 	await findText("ping");
@@ -89,7 +89,7 @@ test("another order and a search show every event only while they last", async (
 	await pressed("Close-up").waitFor();
 	await driver.orderBy("Simulation time");
 	await pressed("Whole run").waitFor();
-	await driver.showPanel("Events");
+	await driver.showView("All events");
 	await driver.page.locator("#event-search").fill("kind=message");
 	await note(/\d events/).waitFor();
 	await driver.page.locator("#event-search").fill("");
@@ -128,7 +128,7 @@ test("chosen lanes are unfolded, and scroll above an axis that stays", async () 
 test("until a hidden fault hits, the timeline is the same as without it", async () => {
 	const readPicture = async (story: readonly string[]) => {
 		await openRun({ lab: "split-brain", seed: 1, story, time: "2s" });
-		await driver.keyboard.press("3");
+		await driver.keyboard.press("2");
 		await findText("standby");
 		const picture = { frame: await frame(), text: await driver.page.locator(".timeline-box").textContent() };
 		await driver.home();

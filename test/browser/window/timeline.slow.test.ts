@@ -17,7 +17,7 @@ async function openLaneList(): Promise<readonly string[]> {
 
 test("lanes can be moved and hidden by keyboard while the lane list stays open, and can be moved by dragging", async () => {
 	await openRun({ lab: "front-door" });
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	expect((await openLaneList()).slice(0, 3)).toEqual(["crowd", "balancer", "web-1"]);
 	await driver.button("Move crowd down").focus();
@@ -50,7 +50,7 @@ test("lanes can be moved and hidden by keyboard while the lane list stays open, 
 
 test("lanes that are scrolled out of view are counted, and can be reached by keyboard, mouse wheel or button", async () => {
 	await openRun({ lab: "gossip" });
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
 	const [moreAboveButton, moreBelowButton] = ["above", "below"].map((side) =>
 		driver.page.getByRole("button", { name: new RegExp(`^\\d+ more lanes ${side}$`) }),
@@ -69,7 +69,7 @@ test("lanes that are scrolled out of view are counted, and can be reached by key
 
 test("the viewed time is described by each node's clock, or as a consistent cut in causal order", async () => {
 	await openRun({ lab: "which-came-first" });
-	await driver.keyboard.press("3");
+	await driver.keyboard.press("2");
 	for (let step = 0; step < 40; step++) await driver.keyboard.press(".");
 	await driver.orderBy("Node clocks");
 	await driver.page

@@ -83,7 +83,7 @@ test("the panels, views and dialogs of a run fit every viewport", async () => {
 	}
 	// The last key has put the caret into a new note.
 	await driver.keyboard.press("Escape");
-	for (const viewKey of ["2", "3", "5", "6", "7", "1"]) {
+	for (const viewKey of ["2", "3", "4", "5", "6", "1"]) {
 		await driver.keyboard.press(viewKey);
 		await expectUnclipped(`view ${viewKey}`);
 	}
@@ -109,21 +109,27 @@ test("long names and states in the node table, and the rows of branches, fit eve
 	await driver.row("chicago – viewers-chicago").scrollIntoViewIfNeeded();
 	await driver.keyboard.press("f");
 	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
-	await driver.keyboard.press("5");
+	await expectNoOverflow(".workspace .scroll", 1);
+	await driver.keyboard.press("6");
 	await driver.button("Show main branch").waitFor();
+	await expectNoOverflow(".branch-words", 2);
+});
+
+async function expectNoOverflow(selector: string, count: number): Promise<void> {
+	await driver.page.locator(selector).first().waitFor();
 	for (const [name, size] of Object.entries(viewportSizes)) {
 		await driver.page.setViewportSize(size);
 		expect.soft(await findClipped(driver.page), name).toEqual([]);
 		const overflowsPx = await driver.page
-			.locator(".workspace .scroll, .branch-words")
+			.locator(selector)
 			.evaluateAll((elements) =>
 				(elements as unknown as { scrollWidth: number; clientWidth: number }[]).map(
 					({ scrollWidth, clientWidth }) => scrollWidth - clientWidth,
 				),
 			);
-		expect.soft(overflowsPx, name).toEqual([0, 0, 0]);
+		expect.soft(overflowsPx, name).toEqual(Array(count).fill(0));
 	}
-});
+}
 
 test("the workbench fits beside Help on an old projector", async () => {
 	const { page } = driver;

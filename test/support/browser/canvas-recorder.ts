@@ -9,6 +9,8 @@ export interface PaintedText {
 	/** The text's anchor point in CSS pixels: its left end, centre or right end, depending on alignment. */
 	readonly x: number;
 	readonly y: number;
+	/** The font size on the screen, in CSS pixels. */
+	readonly sizePx: number;
 }
 
 /** A stroked path. */
@@ -62,7 +64,9 @@ const recorderScript = `(() => {
 	spyOn("clearRect", (context) => frames.set(context.canvas, blank()));
 	spyOn("fillText", (context, { words }, [text, x, y]) => {
 		const at = context.getTransform().transformPoint({ x, y });
-		words.push({ text, x: at.x / devicePixelRatio, y: at.y / devicePixelRatio });
+		const { a, b } = context.getTransform();
+		const sizePx = (Number(/([0-9.]+)px/.exec(context.font)[1]) * Math.hypot(a, b)) / devicePixelRatio;
+		words.push({ text, x: at.x / devicePixelRatio, y: at.y / devicePixelRatio, sizePx });
 	});
 	spyOn("stroke", (context, { lines, icons }, [path]) => {
 		lines.push(formatStroke(context, context.getLineDash()));

@@ -39,7 +39,7 @@ export interface GridProps {
 	readonly isStackable?: boolean;
 }
 
-/** More columns than this, besides the row titles, do not fit the side panel. */
+/** More columns than this, besides the row titles, do not fit a narrow view. */
 const unstackedColumnsMax = 3;
 
 const columnClass = ({ isNumber, isWide }: GridColumn): string =>

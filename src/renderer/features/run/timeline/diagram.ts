@@ -40,6 +40,9 @@ const spreadRatioMax = 40;
 /** Leaves room for the marks of the last events. */
 const endMarginRatio = 0.02;
 
+/** The zoom of each run's timeline while another tab is shown. */
+const keptZooms = new WeakMap<RunController, Pick<Diagram, "zoomMode" | "scale" | "isEveryEvent">>();
+
 export class Diagram implements Drawing, PictureHost {
 	scale: TimeScale;
 	size = { width: 0, height: 0, scale: 1 };
@@ -85,6 +88,12 @@ export class Diagram implements Drawing, PictureHost {
 		this.#returnsToWholeRun = this.isEveryEvent;
 		this.#autoZoom = new AutoZoom(run, (sample) => this.#onSample(sample));
 		this.#autoZoom.setMode(this.isEveryEvent ? "closeUp" : "wholeRun");
+		const kept = keptZooms.get(run);
+		if (kept?.isEveryEvent === this.isEveryEvent && run.sharedRange === null && !isInLesson) {
+			this.#autoZoom.setMode(kept.zoomMode);
+			this.#returnsToWholeRun = false;
+			this.scale = { ...kept.scale, widthPx };
+		}
 		this.#unregisterDrawing = frameScheduler.register(this);
 		this.#unregisterViewport = timelineRegistry.register(run.id, () => ({
 			scale: this.scale,
@@ -98,6 +107,7 @@ export class Diagram implements Drawing, PictureHost {
 	}
 
 	dispose(): void {
+		keptZooms.set(this.#run, { zoomMode: this.zoomMode, scale: this.scale, isEveryEvent: this.isEveryEvent });
 		this.#unregisterDrawing();
 		this.states.dispose();
 		this.events.dispose();

@@ -13,5 +13,5 @@ export function everyEventReason(
 	if (timeBase !== "true") return "order";
 	if (search.trim() !== "") return "search";
 	// Turning points, steps and arrows select events too, and must not replace the picture.
-	return selection?.kind === "event" && (side === "selection") ? "causes" : null;
+	return selection?.kind === "event" && side === "selection" ? "causes" : null;
 }

@@ -34,7 +34,7 @@ const defaultSize = { width: 760, height: 400 };
 /** Controls cover the bottom corners of the stage. The layout's own margin makes up the rest of their height. */
 const controlsPx = 30;
 
-/** Above the drawer or in a comparison, the stage is smaller than this, and a lab that does not fit is scaled down. */
+/** In a small window or in a comparison, the stage is smaller than this, and a lab that does not fit is scaled down. */
 const fullStage = { width: 640, height: 440 };
 const smallStageZoomMin = 0.5;
 
