@@ -159,6 +159,8 @@ export class AppController implements AppHost {
 				// A new run has no notes, and perhaps no file yet.
 				if (run.events > 0 || run.kind !== "live") void opened.notes.refresh();
 			}
+			// The top bar names the branch once there are two.
+			if (run.branch === 0 && (run.events > 0 || run.kind !== "live")) void opened.panels.listBranches();
 			const previous = this.state.current;
 			// Before the previous view is read, because one view exists only in a comparison.
 			this.beside.close();

@@ -46,6 +46,9 @@ export function RunHeader(): ReactElement {
 			) : (
 				<RunButtons />
 			)}
+			<button type="button" className="button quiet export-button" onClick={() => app.openDialog({ kind: "export" })}>
+				<Download aria-hidden="true" /> {strings.export.button}
+			</button>
 			<Menu
 				button={
 					<>
@@ -61,7 +64,6 @@ export function RunHeader(): ReactElement {
 	);
 }
 
-/** A comparison has these in its menus. */
 function RunButtons(): ReactElement {
 	const app = useApp();
 	const run = useRun();
@@ -87,9 +89,6 @@ function RunButtons(): ReactElement {
 					<NewNoteButton />
 				</>
 			)}
-			<button type="button" className="button quiet export-button" onClick={() => app.openDialog({ kind: "export" })}>
-				<Download aria-hidden="true" /> {strings.export.button}
-			</button>
 		</>
 	);
 }

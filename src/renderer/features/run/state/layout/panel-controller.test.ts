@@ -10,7 +10,8 @@ function setUp(labId = "ping") {
 		plan: { labId },
 		tab: "cluster",
 		side: "home",
-	} as RunState);
+		branches: [],
+	} as unknown as RunState);
 	const loaded: string[] = [];
 	const panels = new PanelController({
 		client: { call: async (name: string) => void loaded.push(name) } as unknown as LabClient,

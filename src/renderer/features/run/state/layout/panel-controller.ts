@@ -109,13 +109,18 @@ export class PanelController {
 		this.#store.set({ handedInBy });
 	}
 
-	async refreshBranches(): Promise<void> {
+	/** Lists the session's branches, without reading their logs. */
+	async listBranches(): Promise<void> {
 		const { client, attempt } = this.#dependencies;
 		const described = await attempt(client.call("sessions.describe", { session: this.#store.get().run.session }));
-		if (described === undefined) return;
-		this.#store.set({ branches: described.branches });
+		if (described !== undefined) this.#store.set({ branches: described.branches });
+	}
+
+	async refreshBranches(): Promise<void> {
+		await this.listBranches();
 		// An outcome takes a read of the branch's whole log.
-		if (described.branches.length > 1) void this.nameBranches().then(() => this.nameBranches({ hasOutcomes: true }));
+		if (this.#store.get().branches.length > 1)
+			void this.nameBranches().then(() => this.nameBranches({ hasOutcomes: true }));
 	}
 
 	async nameBranches({ hasOutcomes = false } = {}): Promise<void> {
