@@ -23,8 +23,9 @@ export function benchEditorRun(): Promise<BenchResult> {
 			const { x = 0, y = 0 } = (await driver.button("Run the lab").boundingBox()) ?? {};
 			const startedMs = performance.now();
 			await page.mouse.click(x + 10, y + 10);
+			const readTime = async (): Promise<string> => ((await driver.clock.count()) > 0 ? driver.exactTime() : "");
 			// Polled directly, because waiting for a locator backs off by up to half a second.
-			while (!/[1-9]/.test((await driver.clock.allTextContents()).join())) await driver.waitForFrames(1);
+			while (!/[1-9]/.test(await readTime())) await driver.waitForFrames(1);
 			const seconds = rounded((performance.now() - startedMs) / 1_000);
 			return {
 				name: "editor-run",

@@ -18,7 +18,7 @@ export async function benchFirstRun(): Promise<BenchResult> {
 			await page.locator(".to-labs").waitFor();
 			const shownMs = performance.now();
 			await startLab(page, {});
-			await page.locator(".clock", { hasText: /00:0[1-9]/ }).waitFor();
+			await page.locator(".clock", { hasText: /^0:0[1-9]/ }).waitFor();
 			const startSeconds = rounded((shownMs - startedMs) / 1_000);
 			const runSeconds = rounded((performance.now() - shownMs) / 1_000);
 			const memoryMb = process.platform === "linux" ? peakMb() : 0;

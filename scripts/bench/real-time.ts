@@ -23,7 +23,7 @@ const memoryMbMax = 4_096;
 /** The simulation time on the page's clock, and the wall time of the reading. */
 export async function readClock(page: Page): Promise<{ readonly seconds: number; readonly wallMs: number }> {
 	const [, days = "0", time = ""] =
-		/^(?:(\d+) d )?([\d:]+(?:\.\d{3})?)/.exec((await page.locator(".clock").textContent()) ?? "") ?? [];
+		/^(?:(\d+) d )?([\d:]+(?:\.\d{3})?)/.exec((await page.locator(".clock").getAttribute("title")) ?? "") ?? [];
 	return {
 		seconds: Number(days) * 86_400 + time.split(":").reduce((sum, part) => sum * 60 + Number(part), 0),
 		wallMs: performance.now(),

@@ -64,19 +64,28 @@ interface PressOptions {
 	readonly isCmd?: boolean;
 	readonly isRunOpen?: boolean;
 	readonly isInWorkbench?: boolean;
+	readonly mode?: string;
 }
 
 function press(
 	key: string,
-	{ selection = null, isCtrl = false, isCmd = false, isRunOpen = true, isInWorkbench = false }: PressOptions = {},
+	{
+		selection = null,
+		isCtrl = false,
+		isCmd = false,
+		isRunOpen = true,
+		isInWorkbench = false,
+		mode = "working",
+	}: PressOptions = {},
 ): KeyResult {
 	const calls: string[] = [];
-	const state = { plan, selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
+	const state = { plan, mode, selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
 	const parts = {
 		commands: spyOn(calls, {}),
 		selection: spyOn(calls, {}),
 		panels: spyOn(calls, {}),
 		story: spyOn(calls, {}),
+		causes: spyOn(calls, {}),
 		turningPoints: spyOn(calls, {}),
 	};
 	const run = spyOn(calls, { state, plan, ...parts });
@@ -175,6 +184,11 @@ describe("listed shortcuts", () => {
 		expect(press("x", { selection: link }).calls).toEqual([expect.stringContaining('command ["cut a b"')]);
 		// Without a selection it shows a note and sends no command.
 		expect(press("x").calls).toEqual([expect.stringContaining('notify ["note","Select a node')]);
+	});
+
+	test("a comparison ignores the keys of the side column and the table", () => {
+		const isHandled = (key: string): boolean => press(key, { selection: node, mode: "comparing" }).isHandled;
+		expect([" ", "x", "u", "2", "n", "i", "o", "g", "w"].filter(isHandled)).toEqual([" ", "x", "u", "2"]);
 	});
 
 	test("the workbench's run has the keys for playback and faults, but not those for branches and views", () => {

@@ -11,6 +11,7 @@ import {
 	formatPreciseDuration,
 	formatRunningTime,
 	formatShortDuration,
+	formatRunClock,
 	formatStopwatch,
 	formatTimeAmong,
 	formatTimestamp,
@@ -143,4 +144,15 @@ test("two instants read differently, unless they are within a millisecond in a l
 		}),
 		{ seed: 1, numRuns: 1_000 },
 	);
+});
+
+test.each([
+	[0, "0:00.0", "0:00.000"],
+	[32_412_345, "0:32.4", "0:32.412"],
+	[59_960_000, "1:00.0", "0:59.960"],
+	[601_000_000, "10:01.0", "10:01.000"],
+	[3_601_250_000, "1:00:01.3", "1:00:01.250"],
+	[49 * 3_600_000_000, "2 d 01:00:00.0", "2 d 01:00:00.000"],
+])("the run's clock shows %i µs as %s, or as %s", (atUs, tenths, milliseconds) => {
+	expect([formatRunClock(atUs, 1), formatRunClock(atUs, 3)]).toEqual([tenths, milliseconds]);
 });

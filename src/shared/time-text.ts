@@ -228,6 +228,13 @@ export function formatStopwatch(atUs: number): { readonly main: string; readonly
 	return { main: `${prefix}${minutes}:${seconds}.${pad((us % usPerSecond) / usPerMs, 3)}`, fine: pad(us % usPerMs, 3) };
 }
 
+/** `1:23.4` or `1:23.456`, with hours and days as in `formatStopwatch`. Tenths are rounded, like the times in headings. */
+export function formatRunClock(atUs: number, decimals: 1 | 3): string {
+	const tenthUs = usPerSecond / 10;
+	const { main } = formatStopwatch(decimals === 1 ? Math.round(atUs / tenthUs) * tenthUs : atUs);
+	return main.slice(main.startsWith("0") ? 1 : 0, main.length - 3 + decimals);
+}
+
 /** A wall clock's reading: `12:00:06.012`. Runs begin at noon. */
 export function formatTimeOfDay(wallUs: number): string {
 	const us = (((wallUs + usPerDay / 2) % usPerDay) + usPerDay) % usPerDay;

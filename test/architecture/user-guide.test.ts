@@ -64,7 +64,7 @@ const menuItems = [
 		{ ...upNode, status: "down" } as const,
 		{ ...upNode, status: "paused" } as const,
 		{ ...upNode, factorMilli: 2_000 },
-	].flatMap((view) => [...nodeActions(plan, 0, view, false), ...nodeActions(plan, 0, view, true)]),
+	].flatMap((view) => nodeActions(plan, 0, view)),
 	...linkActions(plan, 0, undefined),
 	...linkActions(plan, 0, { name: "", forward: "cut", backward: "cut", dropped: 0, changes: [] } as LinkView),
 	...messageActions(plan, { from: 0, sequence: 1, lostUs: null }),
@@ -74,8 +74,8 @@ const degradedNode = { ...upNode, faults: { ...noNodeFaults, diskFactor: 2, isDi
 const webServers = plan.nodes.map((node) => ({ ...node, services: [{ service: "web-server", config: null }] }));
 const menuLabels = [
 	...menuItems,
-	...nodeActions({ ...plan, nodes: webServers, names: ["http.request"] }, 0, upNode, false),
-	...nodeActions(plan, 0, degradedNode, false),
+	...nodeActions({ ...plan, nodes: webServers, names: ["http.request"] }, 0, upNode),
+	...nodeActions(plan, 0, degradedNode),
 	...groupActions(plan, [0], {}),
 ].flatMap(({ label, items = [] }) => [label, ...items.map((item) => item.label)]);
 const brokenNode = { ...upNode, hardware: { ...unchangedHardware, clockStepUs: 1 } };

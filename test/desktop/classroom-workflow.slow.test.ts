@@ -154,7 +154,7 @@ async function replay(driver: WindowDriver): Promise<void> {
 }
 
 async function verifyAndCompare(driver: WindowDriver): Promise<void> {
-	await driver.chooseMenuItem("Menu", "Show all branches");
+	await driver.chooseMenuItem("Menu", "Branches");
 	await driver.page.getByRole("button", { name: "Verify session" }).click();
 	await driver.page.getByText("Verified: all events match.").waitFor();
 	await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();

@@ -24,7 +24,7 @@ test("a dropped session opens at its start, keeps its note over a restart, and g
 	await dropFromDisk(first.page, [path]);
 	await expectTitle(first, "week.quorate · Ping · Quorate");
 	await first.driver.button("Watch from the start").waitFor();
-	expect(await first.driver.clock.innerText()).toBe("00:00.000000");
+	expect(await first.driver.exactTime()).toBe("00:00.000000");
 	await first.driver.showPanel("Notes");
 	await first.page.getByRole("textbox", { name: "Add note" }).fill("mine");
 	await first.driver.button(/^Add note/).click();
@@ -128,7 +128,7 @@ test("a received run that is unfinished can be watched to its end without changi
 	await computer.pressKeys("Next");
 	await app.page.getByText("Paused at point 1").waitFor();
 	await computer.pressKeys("End");
-	await app.driver.clock.filter({ hasText: "00:02." }).waitFor();
+	await app.driver.clockAt("00:02.").waitFor();
 	await app.driver.button("Watch from the start").waitFor();
 	await app.driver.button("Stop watching").click();
 	await app.driver.button("Continue").waitFor();

@@ -74,7 +74,7 @@ const menuCases: {
 		},
 	},
 	palette: {
-		labels: ["View", "Command Palette…"],
+		labels: ["Window", "Command Palette…"],
 		prepare: openSession,
 		async waitForEffect() {
 			await dialog("Command").waitFor();
@@ -82,7 +82,7 @@ const menuCases: {
 		},
 	},
 	toggleTheme: {
-		labels: ["View", "Light or Dark"],
+		labels: ["Window", "Light or Dark"],
 		waitForEffect: () => page.locator('html[data-theme="dark"]').waitFor(),
 	},
 	verify: {

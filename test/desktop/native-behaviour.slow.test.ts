@@ -97,7 +97,7 @@ test("the window zooms, follows the theme, and has its size again after a restar
 			size: BrowserWindow.getAllWindows()[0]?.getSize(),
 			isDark: nativeTheme.shouldUseDarkColors,
 		}));
-	await first.clickMenu("View", "Light or Dark");
+	await first.clickMenu("Window", "Light or Dark");
 	await computer.xdotool("getactivewindow", "windowsize", "1100", "700");
 	await expect.poll(() => readFrame(first)).toEqual({ size: [1100, 700], isDark: true });
 	await first.quit();

@@ -20,7 +20,7 @@ beforeEach(async () => {
 	// A paused run keeps its recording open too, and needs no animation.
 	await app.driver.start("ping", "Start paused");
 	await app.driver.keyboard.press("m");
-	await app.driver.clock.filter({ hasNotText: "00:00.000000" }).waitFor();
+	await app.driver.waitForOtherTime("00:00.000000");
 });
 afterEach(() => computer.dispose());
 

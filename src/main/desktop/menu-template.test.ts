@@ -25,6 +25,18 @@ function listItems(
 }
 
 test.each([
+	["linux", "&Window"],
+	["win32", "&Window"],
+	["darwin", "&View"],
+] as const)("on %s, the zoom is under %s, and only macOS has a View", (platform, label) => {
+	const actions = { newWindow: noop, openFile: noop, clearRecent: noop, zoom: noop, runAction: noop };
+	const menus = menuTemplate({ platform, recent: [], ...actions });
+	const items = menus.find((menu) => menu.label === label)?.submenu as MenuItemConstructorOptions[];
+	expect(items.map((item) => item.label)).toEqual(expect.arrayContaining(["Command Palette…", "Zoom In"]));
+	expect(menus.some((menu) => menu.label === "&View")).toBe(platform === "darwin");
+});
+
+test.each([
 	["linux", ["CmdOrCtrl+Z"], ["CmdOrCtrl+Shift+Z"]],
 	["win32", ["CmdOrCtrl+Z"], ["Ctrl+Y"]],
 	["darwin", ["CmdOrCtrl+Z", "Cmd+Alt+Z"], ["CmdOrCtrl+Shift+Z"]],

@@ -97,6 +97,16 @@ export function menuTemplate(actions: MenuActions): MenuItemConstructorOptions[]
 	const { platform, newWindow, zoom } = actions;
 	const isMac = platform === "darwin";
 	const item = (id: MenuActionId): MenuItemConstructorOptions => actionItem(id, actions);
+	const viewItems: MenuItemConstructorOptions[] = [
+		item("palette"),
+		item("toggleTheme"),
+		separator,
+		...withKeys("Actual Size", ["0", "num0"], () => zoom("reset")),
+		...withKeys("Zoom In", ["Plus", "=", "numadd"], () => zoom("in")),
+		...withKeys("Zoom Out", ["-", "numsub"], () => zoom("out")),
+		{ role: "togglefullscreen" },
+	];
+	const windowItems: MenuItemConstructorOptions[] = [{ role: "minimize" }, { role: "close" }];
 	return [
 		...(isMac ? [{ role: "appMenu" as const }] : []),
 		{
@@ -116,20 +126,10 @@ export function menuTemplate(actions: MenuActions): MenuItemConstructorOptions[]
 			],
 		},
 		{ label: "&Edit", submenu: editItems(actions) },
-		{
-			label: "&View",
-			submenu: [
-				item("palette"),
-				item("toggleTheme"),
-				separator,
-				...withKeys("Actual Size", ["0", "num0"], () => zoom("reset")),
-				...withKeys("Zoom In", ["Plus", "=", "numadd"], () => zoom("in")),
-				...withKeys("Zoom Out", ["-", "numsub"], () => zoom("out")),
-				{ role: "togglefullscreen" },
-			],
-		},
-		// The role's item "Zoom" works only on macOS.
-		isMac ? { role: "windowMenu" } : { label: "&Window", submenu: [{ role: "minimize" }, { role: "close" }] },
+		// The run screen has a View of its own. Only macOS expects one in the menu bar too.
+		...(isMac
+			? [{ label: "&View", submenu: viewItems }, { role: "windowMenu" as const }]
+			: [{ label: "&Window", submenu: [...viewItems, separator, ...windowItems] }]),
 		{ label: "&Help", role: "help", submenu: [item("help"), item("shortcuts"), item("about")] },
 	];
 }

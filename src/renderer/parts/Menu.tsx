@@ -1,7 +1,7 @@
 /** A button with a dropdown menu: columns, headings, key hints, check marks and submenus. */
 import * as Dropdown from "@radix-ui/react-dropdown-menu";
 import { Check, ChevronDown, ChevronRight } from "lucide-react";
-import { type ReactElement, type ReactNode, useRef } from "react";
+import { Fragment, type ReactElement, type ReactNode, useRef } from "react";
 import { formatShortcut } from "../strings/key-names.ts";
 import { focusWorkplace, isFocusLost } from "./focus.ts";
 
@@ -64,6 +64,10 @@ export function MenuColumn({ children }: { readonly children: ReactNode }): Reac
 
 export function MenuHeading({ children }: { readonly children: ReactNode }): ReactElement {
 	return <Dropdown.Label className="menu-heading">{children}</Dropdown.Label>;
+}
+
+export function MenuNote({ children }: { readonly children: ReactNode }): ReactElement {
+	return <Dropdown.Label className="menu-note soft">{children}</Dropdown.Label>;
 }
 
 export function MenuLine(): ReactElement {
@@ -149,4 +153,29 @@ export function Submenu({ label, icon, detail, onFocus, children }: SubmenuProps
 			</Dropdown.Portal>
 		</Dropdown.Sub>
 	);
+}
+
+export type MenuEntry = MenuItemProps | { readonly label: string; readonly entries: MenuSections };
+
+/** A menu as data. A line divides the sections. */
+export type MenuSections = readonly (readonly MenuEntry[])[];
+
+export function MenuEntries({ entries }: { readonly entries: MenuSections }): readonly ReactElement[] {
+	return entries
+		.filter((section) => section.length > 0)
+		.map((section, index) => (
+			// biome-ignore lint/suspicious/noArrayIndexKey: the sections of a menu keep their order
+			<Fragment key={index}>
+				{index > 0 && <MenuLine />}
+				{section.map((entry) =>
+					"entries" in entry ? (
+						<Submenu key={entry.label} label={entry.label}>
+							<MenuEntries entries={entry.entries} />
+						</Submenu>
+					) : (
+						<MenuItem key={entry.label} {...entry} />
+					),
+				)}
+			</Fragment>
+		));
 }

@@ -3,7 +3,7 @@ import { ALargeSmall } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { applyTextSize, savedTextSize, type TextSize, textSizes } from "../state/text-size.ts";
 import { strings } from "../strings.ts";
-import { Menu, MenuItem } from "./Menu.tsx";
+import { Menu, MenuEntries, type MenuEntry } from "./Menu.tsx";
 
 const labels = strings.textSize;
 
@@ -16,19 +16,20 @@ export function TextSizeButton(): ReactElement {
 			label={`${labels.button}: ${labels.names[size]}`}
 			hasChevron={false}
 		>
-			<TextSizeItems onChange={setSize} />
+			<MenuEntries entries={[textSizeEntries(setSize)]} />
 		</Menu>
 	);
 }
 
-export function TextSizeItems({ onChange }: { readonly onChange?: (size: TextSize) => void }): readonly ReactElement[] {
-	const choose = (size: TextSize): void => {
-		applyTextSize(size);
-		onChange?.(size);
-	};
+export function textSizeEntries(onChange?: (size: TextSize) => void): readonly MenuEntry[] {
 	// The page has the size even if it could not be saved.
 	const { textSize } = document.documentElement.dataset;
-	return textSizes.map((size) => (
-		<MenuItem key={size} label={labels.names[size]} isChosen={size === textSize} onSelect={() => choose(size)} />
-	));
+	return textSizes.map((size) => ({
+		label: labels.names[size],
+		isChosen: size === textSize,
+		onSelect() {
+			applyTextSize(size);
+			onChange?.(size);
+		},
+	}));
 }

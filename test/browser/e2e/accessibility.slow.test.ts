@@ -73,8 +73,8 @@ test("the dialogs and menus of the run screen have no axe violations", async () 
 	await driver.button("Menu").click();
 	await expectAccessible("main menu");
 	await driver.keyboard.press("Escape");
-	await driver.chooseMenuItem("Go to", "a time");
-	await driver.page.getByRole("dialog", { name: "Run until…" }).waitFor();
+	await driver.chooseMenuItem("Go to", "Run until", "a time");
+	await driver.page.getByRole("dialog", { name: "Run until" }).waitFor();
 	await expectAccessible("run until");
 	await driver.keyboard.press("Escape");
 	await driver.showPanel("Nodes");

@@ -69,7 +69,7 @@ test("the solvers are off in an explored run, after a reload, and in another run
 	await fixture.openRun({ lab: "ping", commands: ["100ms crash server-1"], time: "4s" });
 	await page.getByText("Your assignment turns off the search for causes").waitFor();
 	await expectOff("Find a failure…");
-	await driver.chooseMenuItem("Menu", "Export…");
+	await driver.button("Export…").click();
 	await exportPreview(page).locator("h1").waitFor();
 	expect(await page.getByText("Looking for failures").count()).toBe(0);
 	expect(await exportPreview(page).locator(".why").count()).toBe(0);

@@ -34,6 +34,7 @@ test("Save as scenario gives a lab that has the file, and runs", async () => {
 	const { page } = driver;
 	await openRunWithFile();
 	await driver.button("Menu").click();
+	await driver.menuItem("This run").click();
 	await page.getByRole("menuitem", { name: "Save as scenario" }).click();
 	await page.getByText(/added to the scenario/i).waitFor();
 	await page.keyboard.press("ControlOrMeta+s");

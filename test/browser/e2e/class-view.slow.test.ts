@@ -67,7 +67,7 @@ test("a clicker runs ahead to each fault and returns, wherever the focus is, but
 	const stepTo = async (key: string, focused: string, time: string): Promise<void> => {
 		await page.locator(focused).first().focus();
 		await keyboard.press(key);
-		await expect.poll(() => page.locator(".clock").innerText(), eventually).toContain(time);
+		await expect.poll(() => driver.exactTime(), eventually).toContain(time);
 	};
 	await openRun({ lab: "split-brain", time: "2s" });
 	await stepTo("PageDown", ".topology-graph", "00:05.000");
@@ -81,5 +81,5 @@ test("a clicker runs ahead to each fault and returns, wherever the focus is, but
 	await keyboard.press("F1");
 	await page.locator(".help .guide").press("PageDown");
 	await driver.waitForFrames(20);
-	expect(await page.locator(".clock").innerText()).toContain("00:05.000");
+	expect(await driver.exactTime()).toContain("00:05.000");
 });

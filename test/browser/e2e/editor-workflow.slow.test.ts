@@ -37,7 +37,7 @@ test("a lab is built without typing, run, given a cut link as its scenario, save
 	await driver.button("balancer – web-2").click({ button: "right" });
 	await driver.page.getByRole("menuitem", { name: /^Cut link/ }).click();
 	await driver.waitForRowState("balancer – web-2", "cut");
-	await driver.chooseMenuItem("Menu", "Save as scenario");
+	await driver.chooseMenuItem("Menu", "This run", "Save as scenario");
 	expect(await editor.field("Time and command").inputValue()).toMatch(/^\S+ cut balancer web-2$/);
 	await driver.button("Save").click();
 	await driver.page.getByText("Saved in your library as").waitFor();

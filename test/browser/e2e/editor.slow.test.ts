@@ -102,6 +102,7 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	await driver.command("cut balancer web-1");
 	await driver.waitForRowState("balancer – web-1", "cut");
 	await press("Menu", "Shift+Tab");
+	await driver.menuItem("This run").press("ArrowRight");
 	await driver.menuItem("Save as scenario").press("Enter");
 	await editor.field("Time and command").waitFor();
 	await keyboard.press("Control+s");

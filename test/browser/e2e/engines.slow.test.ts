@@ -142,7 +142,7 @@ for (const { name, skipReason, open, isOneFile } of targets) {
 				await driver.click("[role=menuitem]", /^Go to end/);
 				await driver.waitFor(".lab *", /^Ended$/);
 				await driver.session.type(",");
-				await driver.waitFor(".clock", /^00:09/);
+				await driver.waitFor(".clock", /^0:09/);
 				await driver.session.type("f");
 				await driver.waitFor(".branch-menu", "branch 1");
 				await driver.session.type("5");

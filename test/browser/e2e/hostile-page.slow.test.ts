@@ -56,12 +56,9 @@ afterAll(async () => {
 
 /** Expects the original window to still work, without page errors. */
 async function expectLabWindowWorks(): Promise<void> {
-	const clockBefore = await driver.page.locator(".clock").textContent();
+	const clockBefore = await driver.exactTime();
 	await driver.keyboard.press("m");
-	await driver.page
-		.locator(".clock")
-		.filter({ hasNotText: clockBefore ?? "" })
-		.waitFor();
+	await driver.waitForOtherTime(clockBefore);
 	expect(driver.pageErrors).toEqual([]);
 }
 

@@ -37,7 +37,7 @@ export async function walkMainPath({ driver, lab }: Pick<SuiteWindow, "driver" |
 	await driver.keyboard.press("End");
 	await driver.button("Play").waitFor();
 
-	await driver.chooseMenuItem("Menu", "Show all branches");
+	await driver.chooseMenuItem("Menu", "Branches");
 	await page.getByRole("button", { name: "Verify session" }).click();
 	await page.getByText("Verified: all events match.").waitFor();
 	await exportAs(page, "jsonl");

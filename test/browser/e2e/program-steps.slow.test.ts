@@ -25,7 +25,7 @@ test("a student follows a message from step to step, and reads the whole error o
 	await steps.getByRole("button", { name: "share to n2" }).click();
 	await steps.getByText("got 3").waitFor();
 	expect(await steps.locator(".is-changed").innerText()).toBe("seen [1, 2] → [1, 2, 3]");
-	await driver.clock.filter({ hasText: "00:00.310" }).waitFor();
+	await driver.clockAt("00:00.310").waitFor();
 	expect(await driver.axe()).toEqual([]);
 	await driver.keyboard.press("ArrowLeft");
 	await steps.getByText("got 2").waitFor();

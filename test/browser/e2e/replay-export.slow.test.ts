@@ -19,7 +19,7 @@ const { driver } = fixture;
 
 /** @returns the dialog's warnings */
 async function chooseReplay(): Promise<readonly string[]> {
-	await driver.chooseMenuItem("Menu", "Export…");
+	await driver.button("Export…").click();
 	await selectExport(driver.page, "replay");
 	return driver.page.locator(".export-pane .tone-warning").allTextContents();
 }
@@ -28,7 +28,7 @@ async function expectRefusal(reason: RegExp): Promise<void> {
 	await driver.button("Save replay").click();
 	await driver.page.getByText(reason).first().waitFor();
 	// Exports run in order, so a replay would arrive before this file.
-	await driver.chooseMenuItem("Menu", "Export…");
+	await driver.button("Export…").click();
 	const save = await selectExport(driver.page, "jsonl");
 	expect(await fixture.lab.saveFile(() => save.click())).toMatch(/\.jsonl$/);
 }

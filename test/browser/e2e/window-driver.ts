@@ -99,17 +99,18 @@ export class WindowDriver {
 	/**
 	 * Chooses an item of a dropdown menu, and waits until the menu has closed.
 	 * @param menu the button's name: `Menu`, `Go to`, `View`; or `Speed`, whose name varies
+	 * @param path the submenus, and last the item
 	 */
-	async chooseMenuItem(menu: string, item: string): Promise<void> {
-		await (menu === "Speed" ? this.speed : this.button(menu).first()).click();
-		await this.menuItem(item).click();
-		await this.page.getByRole("menu").waitFor({ state: "detached" });
+	async chooseMenuItem(menu: string | Locator, ...path: readonly (string | RegExp)[]): Promise<void> {
+		await (menu === "Speed" ? this.speed : typeof menu === "string" ? this.button(menu).first() : menu).click();
+		for (const item of path) await this.menuItem(item).click();
+		await this.page.getByRole("menu").first().waitFor({ state: "detached" });
 		// The menu moves the focus after it has closed.
 		await this.waitForFrames(2);
 	}
 
 	/** An item of the open menu, with or without a check mark. */
-	menuItem(name: string): Locator {
+	menuItem(name: string | RegExp): Locator {
 		const find = (role: "menuitem" | "menuitemradio" | "menuitemcheckbox"): Locator =>
 			this.page.getByRole(role, { name, exact: true });
 		return find("menuitem").or(find("menuitemradio")).or(find("menuitemcheckbox"));
@@ -118,10 +119,11 @@ export class WindowDriver {
 	/** The run's seed, as the main menu gives it. */
 	async seed(): Promise<string> {
 		await this.button("Menu").click();
-		const seed = await this.page.locator(".menu .seed").innerText();
+		await this.menuItem("This run").click();
+		const label = await this.menuItem(/^Copy seed/).innerText();
 		await this.keyboard.press("Escape");
-		await this.page.getByRole("menu").waitFor({ state: "detached" });
-		return seed;
+		await this.page.getByRole("menu").first().waitFor({ state: "detached" });
+		return label.replaceAll(/\D/g, "");
 	}
 
 	/** A tab of the run screen: `Cluster`, `Timeline`, `Charts`, `Events`, `Services`, `Terminal`, `Differences`. */
@@ -169,6 +171,22 @@ export class WindowDriver {
 
 	get clock(): Locator {
 		return this.page.locator(".clock");
+	}
+
+	/** The clock, while its tooltip has this time or a part of it. The whole is `00:06.012345`. */
+	clockAt(time: string | RegExp): Locator {
+		return this.clock.and(this.page.getByTitle(time));
+	}
+
+	/** Waits until the clock has another time than this; see `clockAt`. */
+	async waitForOtherTime(time: string | RegExp): Promise<void> {
+		await this.clock.waitFor();
+		await this.clockAt(time).waitFor({ state: "detached" });
+	}
+
+	/** The displayed time to the microsecond: `00:06.012345`. */
+	async exactTime(): Promise<string> {
+		return (await this.clock.getAttribute("title")) ?? "";
 	}
 
 	/** Leaves a run for the list of labs and sessions. */
@@ -259,12 +277,12 @@ export class WindowDriver {
 
 	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
 	async runUntil(time: string): Promise<void> {
-		await this.chooseMenuItem("Go to", "a time");
+		await this.chooseMenuItem("Go to", "Run until", "a time");
 		const dialog = this.page.getByRole("dialog");
 		await dialog.getByLabel("Run until").fill(time);
 		await this.keyboard.press("Enter");
 		await dialog.waitFor({ state: "detached" });
-		await this.clock.filter({ hasText: formatClockPrefix(time) }).waitFor();
+		await this.clockAt(formatClockPrefix(time)).waitFor();
 		await this.button("Play").waitFor();
 	}
 

@@ -35,7 +35,7 @@ test.each([1, 2])("case %i finds no run, branch, learner, file or storage of ano
 	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await openRun({ lab: "ping", seed: 9, commands: ["100ms crash server-1"], time: "200ms" });
 	expect(await driver.seed()).toBe("9");
-	await driver.clock.filter({ hasText: "00:00.200" }).waitFor();
+	await driver.clockAt("00:00.200").waitFor();
 	await driver.waitForRowState("server-1", "down");
 	await driver.page.evaluate("localStorage.trace = sessionStorage.trace = 'left'");
 	await driver.page.context().newPage();

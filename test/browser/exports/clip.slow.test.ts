@@ -38,12 +38,12 @@ test("a clip between two notes has the previewed frames, is the same at any disp
 		return save;
 	};
 	const save = await choose();
-	const [session, time] = [readSession(), await driver.clock.textContent()];
+	const [session, time] = [readSession(), await driver.exactTime()];
 	const first = await previewedPixels();
 	expect(await driver.axe()).toEqual([]);
 	const path = await fixture.lab.saveFile(() => save.click());
 	expect(basename(path)).toMatch(/crash, 1\.2 s to 3\.0 s\.gif$/);
-	expect(await driver.clock.textContent()).toBe(time);
+	expect(await driver.exactTime()).toBe(time);
 	expect(readSession().equals(session)).toBe(true);
 
 	const { frames, isLooping } = decodeGif(readFileSync(path));

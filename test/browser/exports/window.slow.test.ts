@@ -25,7 +25,7 @@ beforeEach(async () => {
 	await openSession("front-door run");
 	await driver.showView("Timeline");
 	await driver.keyboard.press("End");
-	await driver.clock.filter({ hasText: "00:20.000" }).waitFor();
+	await driver.clockAt("00:20.000").waitFor();
 	await driver.page.locator(".timeline-canvas").waitFor();
 });
 

@@ -116,6 +116,7 @@ test("a frame that hides its limits has working forms, and no download is called
 	await frame.locator(".what-if-foot").getByRole("alert").getByText("many").waitFor();
 
 	await button("Menu").click();
+	await frame.getByRole("menuitem", { name: "This run" }).click();
 	await frame.getByRole("menuitem", { name: "Copy seed" }).click();
 	await frame.getByText("does not let Quorate use the clipboard").waitFor();
 	// Chromium logs the violation.

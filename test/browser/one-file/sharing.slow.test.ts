@@ -67,7 +67,7 @@ test("the replay of a live run explains and branches in a sandboxed frame, and s
 	const replay = await open(html);
 	await replay.page.getByText("Replay", { exact: true }).waitFor();
 	// The recording of a live run ends with its last event.
-	await driver.clock.filter({ hasText: /2\.500/ }).waitFor();
+	await driver.clockAt(/2\.500/).waitFor();
 	await replay.page.keyboard.press("Home");
 	await driver.command("crash client-1");
 	await replay.page
@@ -105,7 +105,7 @@ test("a replay opens at --at in --branch, or at the end of a shorter branch", as
 	for (const [branch, clock] of Object.entries({ 0: /2\.000/, 1: /3\.000/ })) {
 		await runCli(["export", session, "--format", "replay", "--out", out, "--force", "--branch", branch, "--at", "3s"]);
 		const replay = await open(readFileSync(out, "utf8"));
-		await driver.clock.filter({ hasText: clock }).waitFor();
+		await driver.clockAt(clock).waitFor();
 		await replay.close();
 	}
 });
@@ -127,7 +127,7 @@ test("a replay offers to watch from the start, and a clicker moves from note to 
 	await page.locator(".stop-text", { hasText: "Note 1 of 2: All is well." }).waitFor({ state: "attached" });
 	await page.keyboard.press("PageDown");
 	await page.locator(".stop-text", { hasText: "Note 2 of 2: The server is down." }).waitFor({ state: "attached" });
-	await driver.clock.filter({ hasText: "00:01.200000" }).waitFor();
+	await driver.clockAt("00:01.200000").waitFor();
 });
 
 test("after a restart, the session list offers no way to a replay of a fault that is still hidden", async () => {

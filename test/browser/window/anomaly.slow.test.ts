@@ -42,7 +42,7 @@ test("a cycle is drawn with its sentences, and the keyboard goes from a transact
 	const [, amount, unit] = /^Go to T2, from c\d to n\d, ([\d.]+) (m?s) to /.exec(name)!;
 	await transactions.last().press("Enter");
 	await page.getByText("This check fails at the end of the run").waitFor();
-	const clockSeconds = async (): Promise<number> => Number(/:(\d+\.\d{3})/.exec(await driver.clock.innerText())?.[1]);
+	const clockSeconds = async (): Promise<number> => Number(/:(\d+\.\d{3})/.exec(await driver.exactTime())?.[1]);
 	await expect.poll(clockSeconds, eventually).toBeCloseTo(Number(amount) / (unit === "s" ? 1 : 1_000), 2.5);
 	expect(await page.locator(".check").getByRole("figure").getByRole("button").count()).toBe(2);
 	expect(await driver.axe()).toEqual([]);

@@ -33,7 +33,7 @@ test("a command in a saved session starts a new branch and leaves the main branc
 	// Branch again, without a command.
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("700000");
 	await driver.waitForRowState("web-2", "up");
-	await driver.chooseMenuItem("Menu", "New branch here");
+	await driver.pressKey("f");
 	await driver.page.locator(".lab-head").getByText("branch 2", { exact: true }).waitFor();
 	// The branch is live: the scenario's fault is still planned, and a click ahead runs past it without a new branch.
 	const slider = driver.page.getByRole("slider", { name: "Time in the run" });

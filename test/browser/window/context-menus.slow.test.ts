@@ -48,22 +48,28 @@ test("a node's context menu pauses, slows, crashes and restarts it, and sets its
 		await slider.press("Enter");
 		await driver.page.locator(".topology [role=log]").getByText(text).waitFor({ state: "attached" });
 	};
+	const inspect = async ({ x, y }: typeof position): Promise<void> => {
+		await driver.button("Select").click();
+		await driver.page.mouse.click(x, y);
+	};
 	await clickMenuItem(position, "Change clock…");
 	await moveSlider("Offset", "ArrowRight", 8, "clock web-1 +2s");
 	await clickMenuItem(otherPosition, "Change clock…");
 	await moveSlider("Rate", "ArrowRight", 1, "drift web-2 200ppm");
-	await clickMenuItem(position, "Inspect");
+	await inspect(position);
 	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
 	await expect.poll(() => fieldValue("Starts").textContent(), eventually).toBe("2");
 	await driver.runUntil("3s");
-	await clickMenuItem(otherPosition, "Inspect");
+	await inspect(otherPosition);
 	// Two seconds at 200 ppm give a skew of 400 µs.
 	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/\(skew (400|399(\.\d+)?) µs\)$/);
 });
 
-test('the "Show events" menu item lists only the events of that node', async () => {
+test('"Show events" lists only the events of the selected node', async () => {
 	await openRun({ lab: "front-door", time: "300ms" });
-	await clickMenuItem(await driver.positionOf("web-4"), "Show events");
+	const { x, y } = await driver.positionOf("web-4");
+	await driver.page.mouse.click(x, y);
+	await driver.button("Show events").click();
 	await driver.page.getByRole("tab", { name: "Events", selected: true }).waitFor();
 	expect(await driver.page.locator("#event-search").inputValue()).toBe("node=web-4 ");
 	await driver.page.locator(".event-row").first().waitFor();
@@ -131,13 +137,13 @@ test("the inspector shows that a crash clears memory but not the disk, and a wip
 
 test('"Run until" pauses at a crash, at a lost message and at a failed check', async () => {
 	await openRun({ lab: "front-door", variant: "no-retries", parameters: { ratePerSecond: "200" } });
-	const runUntil = (condition: string): Promise<void> => driver.chooseMenuItem("Go to", condition);
+	const runUntil = (condition: string): Promise<void> => driver.chooseMenuItem("Go to", "Run until", condition);
 	await runUntil("a node crashes");
 	await driver.waitForRowState("web-3", "down");
 	await driver.page.getByText("At 6 s, a node crashes.").waitFor();
-	await driver.page.locator(".clock", { hasText: /^00:06\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:06\.000000$/).waitFor();
 	await driver.page.getByText("Paused", { exact: true }).waitFor();
-	const clockUs = async (): Promise<number> => Number(((await driver.clock.textContent()) ?? "").replaceAll(/\D/g, ""));
+	const clockUs = async (): Promise<number> => Number((await driver.exactTime()).replaceAll(/\D/g, ""));
 	await runUntil("a message is lost");
 	await expect.poll(clockUs, eventually).toBeGreaterThan(6_000_000);
 	await driver.page.getByText("Paused", { exact: true }).waitFor();

@@ -35,8 +35,11 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 	await driver.command("crash clients-*");
 	await expect.poll(() => driver.button("Write a value").getAttribute("aria-disabled"), eventually).toBe("true");
 	await page.getByText(/^When there is a new leader/).waitFor();
-	await driver.chooseMenuItem("Menu", "Dismiss the suggestion");
+	await driver.button("Dismiss the suggestion").click();
 	await page.getByText(/^When there is a new leader/).waitFor({ state: "detached" });
+	await driver.chooseMenuItem("Menu", "About this lab");
+	await driver.button("Show the suggestion").click();
+	await page.getByText(/^When there is a new leader/).waitFor();
 	await driver.button("Write a value").press("Enter");
 	await page.getByText(/“Write a value” needs clients-.* to be running\./).waitFor();
 });
@@ -92,14 +95,14 @@ test("a card's values stay out of the scenario, also after a reload", async () =
 	const { page } = driver;
 	await driver.playFreely("tickets");
 	await page.getByText(/^The server keeps its count only in memory/).waitFor();
-	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	await driver.chooseMenuItem("Menu", "This run", "Run with another seed…");
 	expect(await storageField().inputValue()).toBe("memory");
 	await page.getByRole("radio", { name: /^Scenario/ }).check();
 	expect(await storageField().inputValue()).toBe("disk");
 	await page.reload();
 	await page.getByText(/^The server keeps its count only in memory/).waitFor();
 	await switchMode("Play the scenario");
-	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	await driver.chooseMenuItem("Menu", "This run", "Run with another seed…");
 	expect(await storageField().inputValue()).toBe("disk");
 });
 
@@ -107,7 +110,7 @@ test("a value that the user chose for the scenario comes back from free play, ev
 	await openRun({ lab: "tickets", parameters: { storage: "memory" }, time: "1s" });
 	await switchMode("Free play");
 	await switchMode("Play the scenario");
-	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	await driver.chooseMenuItem("Menu", "This run", "Run with another seed…");
 	expect(await storageField().inputValue()).toBe("memory");
 });
 

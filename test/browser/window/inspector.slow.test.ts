@@ -40,7 +40,7 @@ test("the inspected node stays selected across steps, and changed state is marke
 	await memorySection.locator(".tree-row").first().waitFor();
 	expect(await driver.page.locator(".tree-mark").count()).toBe(0);
 	for (let steps = 0; steps < 3; steps++) {
-		const clockBefore = await driver.clock.innerText();
+		const clockBefore = await driver.exactTime();
 		await driver.button("Step back").click();
 		await driver.page.waitForFunction(clockDiffersFrom, clockBefore);
 		await driver.page.locator(".inspect-head", { hasText: "server-2" }).waitFor();
@@ -54,9 +54,9 @@ test("the inspected node stays selected across steps, and changed state is marke
 /** Runs in the page: whether the clock's text has changed. */
 function clockDiffersFrom(clockBefore: string): boolean {
 	const { document } = globalThis as unknown as {
-		readonly document: { querySelector(selector: string): { readonly innerText: string } | null };
+		readonly document: { querySelector(selector: string): { readonly title: string } | null };
 	};
-	return document.querySelector(".clock")?.innerText !== clockBefore;
+	return document.querySelector(".clock")?.title !== clockBefore;
 }
 
 test("the inspector shows a message's receipt, its processing and the messages sent in response", async () => {
@@ -108,7 +108,7 @@ test("a history that is not linearizable is drawn, and stays when a click on a b
 	const staleRead = await conflicting.last().innerText();
 	await dialog.locator(".history-bar", { hasText: staleRead }).click();
 	await driver.page.getByText("This check fails at the end of the run").waitFor();
-	expect(await driver.clock.innerText()).toContain(/^clients-1: read .* sent at (\d+\.\d{1,3})/.exec(staleRead)?.[1]);
+	expect(await driver.exactTime()).toContain(/^clients-1: read .* sent at (\d+\.\d{1,3})/.exec(staleRead)?.[1]);
 	expect(await driver.page.locator(".check .history-bar").count()).toBe(3);
 });
 

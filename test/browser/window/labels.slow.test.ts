@@ -97,10 +97,10 @@ test("charts shrink with the window and extend to the current time", async () =>
 });
 
 test("every branch has a unique name that is the same everywhere", async () => {
-	await driver.chooseMenuItem("Menu", "New branch here");
+	await driver.pressKey("f");
 	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await driver.keyboard.press("m");
-	await driver.chooseMenuItem("Menu", "New branch here");
+	await driver.pressKey("f");
 	await driver.page.locator(".branch-menu", { hasText: "branch 2" }).waitFor();
 	await driver.keyboard.press("6");
 	const rows = driver.page.locator(".branch-row");

@@ -9,6 +9,7 @@ const { driver, openRun } = fixture;
 test("the clock ends before the speed menu at 1024x768", async () => {
 	await driver.page.setViewportSize({ width: 1024, height: 768 });
 	await openRun({ lab: "ten-thousand-drives", time: "12d" });
+	await driver.keyboard.press(".");
 	const clock = await driver.clock.locator("small").boundingBox();
 	const speed = await driver.speed.boundingBox();
 	expect((clock?.x ?? Number.NaN) + (clock?.width ?? Number.NaN)).toBeLessThanOrEqual(speed?.x ?? Number.NaN);

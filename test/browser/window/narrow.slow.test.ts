@@ -77,7 +77,8 @@ test("a run, its menu and a dialog fit, and a tap on a node offers its faults", 
 
 	await driver.button("Menu").tap();
 	await expectUnclipped(driver);
-	await page.getByRole("menuitem", { name: "Export…" }).tap();
+	await driver.keyboard.press("Escape");
+	await driver.button("Export…").tap();
 	await page.getByRole("dialog").waitFor();
 	await expectUnclipped(driver);
 });

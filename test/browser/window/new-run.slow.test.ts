@@ -24,7 +24,7 @@ test("parameters set by the variant or the user are marked as changed, apply to 
 	await driver.row("web-4").waitFor();
 	expect(await driver.row("web-5").count()).toBe(0);
 
-	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	await driver.chooseMenuItem("Menu", "This run", "Run with another seed…");
 	await dialog.getByText("Changed from 5").waitFor();
 	expect([
 		await serversField.inputValue(),

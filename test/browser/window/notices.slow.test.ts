@@ -146,7 +146,7 @@ test("a notice replaced by a newer one stays available and can be dismissed sepa
 
 test("ending a run needs no notice, and leaving the run screen clears all notices", async () => {
 	await openRun({ lab: "front-door" });
-	await driver.chooseMenuItem("Menu", "End run");
+	await driver.chooseMenuItem("Menu", "This run", "End run");
 	await driver.button("Continue").waitFor();
 	expect(await driver.page.locator(".notice").count()).toBe(0);
 	await driver.button("Continue").click();

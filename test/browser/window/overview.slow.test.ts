@@ -31,7 +31,7 @@ test("the Overview repairs faults in the present and in the past and leads to ev
 	await driver.runUntil("300ms");
 
 	await entry(/jumped 2 s ahead/).click();
-	await driver.clock.filter({ hasText: "00:00.100" }).waitFor();
+	await driver.clockAt("00:00.100").waitFor();
 	await page.locator(".turning-point.is-later", { hasText: /server-1 was reset/ }).waitFor();
 	await page.getByText("A repair here starts a new branch.").waitFor();
 	await repairOf(/clock/).waitFor();
@@ -115,12 +115,12 @@ test("a link of a chain goes to its time, and the chain stays until the user goe
 	const link = page.locator(".fault-card .fault-effect", { hasText: /“ticket\?” messages .* were lost/ });
 
 	await link.click();
-	await driver.clock.filter({ hasNotText: "00:04.900" }).waitFor();
+	await driver.waitForOtherTime("00:04.900");
 	await expect.poll(() => link.getAttribute("aria-current"), eventually).toBe("true");
 	expect(await driver.axe()).toEqual([]);
 
 	await driver.button("Back to 4.9 s").click();
-	await driver.clock.filter({ hasText: "00:04.900" }).waitFor();
+	await driver.clockAt("00:04.900").waitFor();
 	await link.waitFor();
 });
 
@@ -131,7 +131,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	await driver.showPanel("Overview");
 	await driver.button("Show why").dblclick();
 	await title(/^Why this visit failed/).waitFor();
-	await driver.clock.filter({ hasText: /00:0[56]\./ }).waitFor();
+	await driver.clockAt(/00:0[56]\./).waitFor();
 	await card(/crashed/).waitFor();
 	expect(await driver.axe()).toEqual([]);
 
@@ -143,7 +143,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	await driver.button("Follow one that worked").click();
 	await title(/^The path of/).waitFor();
 	await driver.keyboard.press("Escape");
-	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
+	await driver.clockAt("00:08.000").waitFor();
 	await page.locator(".status-why:focus").waitFor();
 
 	await driver.showPanel("Checks");
@@ -157,7 +157,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 		.getByRole("log")
 		.filter({ hasText: /restart/i })
 		.waitFor();
-	await driver.clock.filter({ hasText: "00:08.000" }).waitFor();
+	await driver.clockAt("00:08.000").waitFor();
 	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
 });
 
@@ -177,7 +177,7 @@ test("a reload during a story returns to the time that the user had left", async
 	await page.getByText("Finding the cause").waitFor({ state: "detached" });
 	await page.reload();
 	await driver.button("Show why").waitFor();
-	expect(await driver.clock.textContent()).toContain("00:08.000");
+	expect(await driver.exactTime()).toContain("00:08.000");
 });
 
 test("a row of Requests is drawn without moving the clock, and the lab's own action can be followed", async () => {
@@ -188,7 +188,7 @@ test("a row of Requests is drawn without moving the clock, and the lab's own act
 	await page.locator(".request").last().click();
 	await page.locator(".story").waitFor();
 	await page.locator(".waterfall").waitFor();
-	expect(await driver.clock.textContent()).toContain("00:04.000");
+	expect(await driver.exactTime()).toContain("00:04.000");
 	await driver.button("Hide the path").click();
 	await page.locator(".story").waitFor({ state: "detached" });
 

@@ -70,10 +70,10 @@ test("the seed is shown, can be copied, and can be changed for a new run", async
 	await driver.page.getByLabel("Seed", { exact: true }).fill("77");
 	await driver.button("Start paused").click();
 	expect(await driver.seed()).toBe("77");
-	await driver.chooseMenuItem("Menu", "Copy seed");
+	await driver.chooseMenuItem("Menu", "This run", /^Copy seed/);
 	await driver.page.getByText("Seed copied").waitFor();
 	expect(await driver.page.evaluate("navigator.clipboard.readText()")).toBe("77");
-	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	await driver.chooseMenuItem("Menu", "This run", "Run with another seed…");
 	const field = driver.page.getByRole("dialog").getByLabel("Seed", { exact: true });
 	expect(await field.inputValue()).toBe("78");
 	await field.fill("4711");
@@ -85,7 +85,7 @@ test("the seed is shown, can be copied, and can be changed for a new run", async
 test("a note is pinned to the selected event and links back to it after a reload", async () => {
 	await openRun({ lab: "front-door" });
 	await driver.keyboard.press("m");
-	await driver.page.getByRole("timer").filter({ hasNotText: "00:00.000000" }).waitFor();
+	await driver.waitForOtherTime("00:00.000000");
 	await driver.keyboard.press(",");
 	await driver.page.getByText("Viewing the past").waitFor();
 	await driver.keyboard.press("i");
@@ -218,7 +218,7 @@ test("the window reports that its server was killed and offers an unsaved note, 
 	await page.locator(".lab").waitFor();
 	await next.driver.waitForRowState("web-1", "up");
 	await page.getByText("Paused", { exact: true }).waitFor();
-	expect(await page.getByRole("timer").textContent()).not.toMatch(/00:00\.000000/);
+	expect(await next.driver.exactTime()).not.toMatch(/00:00\.000000/);
 	await next.driver.keyboard.press(" ");
 	await next.driver.waitForRowRate("web-1", /^[1-9]/);
 	expect(next.driver.pageErrors).toEqual([]);

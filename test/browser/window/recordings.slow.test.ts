@@ -37,30 +37,30 @@ beforeEach(async () => {
 test("a saved session can be replayed, paused and played to its end, showing the state at each time", async () => {
 	await driver.page.getByText("Replay", { exact: true }).waitFor();
 	await driver.keyboard.press("Home");
-	await driver.clock.filter({ hasText: /^00:00\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:00\.000000$/).waitFor();
 	await driver.chooseMenuItem("Speed", "0.01×");
 	expect(await driver.speed.textContent()).toBe("0.01×");
 	await driver.button("Play").click();
-	await driver.clock.filter({ hasNotText: /^00:00\.000000$/ }).waitFor();
+	await driver.waitForOtherTime(/^00:00\.000000$/);
 	await driver.button("Pause").click();
 	await driver.button("Play").waitFor();
 	// At 0.01× the crash is still far away, even on a slow computer.
 	await driver.waitForRowState("web-2", "up");
 	// Seek to 10 ms before the crash. At this speed the state changes during playback, three minutes before the end.
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("990000");
-	await driver.clock.filter({ hasText: /^00:00\.990000$/ }).waitFor();
+	await driver.clockAt(/^00:00\.990000$/).waitFor();
 	await driver.page.getByRole("slider", { name: "Time in the run" }).blur();
 	await driver.button("Play").click();
 	await driver.waitForRowState("web-2", "down");
 	await driver.button("Pause").click();
 	await driver.button("Play").waitFor();
-	expect(await driver.clock.textContent()).toMatch(/^00:0[12]\./);
-	const pausedClock = await driver.clock.textContent();
+	expect(await driver.exactTime()).toMatch(/^00:0[12]\./);
+	const pausedClock = await driver.exactTime();
 	for (let presses = 0; presses < 30; presses++) await driver.keyboard.press(">");
 	expect(await driver.speed.textContent()).toBe("max");
-	expect(await driver.clock.textContent()).toBe(pausedClock);
+	expect(await driver.exactTime()).toBe(pausedClock);
 	await driver.button("Play").click();
-	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:03\.000000$/).waitFor();
 	await driver.waitForRowState("web-2", "down");
 	await driver.button("Play").waitFor();
 });
@@ -75,7 +75,7 @@ test("a compared session shows its end time only while the viewed time is past t
 	await compareWith("short");
 	await driver.showView("Cluster");
 	await driver.keyboard.press("End");
-	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:03\.000000$/).waitFor();
 	const endedLabel = driver.page
 		.getByRole("region", { name: /^Other run/ })
 		.locator("header")
@@ -84,7 +84,7 @@ test("a compared session shows its end time only while the viewed time is past t
 	expect(await driver.page.getByText(/^ended at/).count()).toBe(1);
 	expect(await driver.axe()).toEqual([]);
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
-	await driver.clock.filter({ hasText: /^00:01\.5/ }).waitFor();
+	await driver.clockAt(/^00:01\.5/).waitFor();
 	await endedLabel.waitFor({ state: "detached" });
 });
 
@@ -95,9 +95,9 @@ test("comparing sessions finds the first differing event, and finds no differenc
 	expect(await driver.axe()).toEqual([]);
 	const otherRun = driver.page.getByRole("region", { name: "Other run: seed 2" });
 	await driver.keyboard.press("End");
-	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:03\.000000$/).waitFor();
 	await driver.button("Go to first difference").click();
-	await driver.clock.filter({ hasNotText: /^00:03\.000000$/ }).waitFor();
+	await driver.waitForOtherTime(/^00:03\.000000$/);
 	await otherRun.waitFor();
 	await driver.button("Close comparison").click();
 	await otherRun.waitFor({ state: "detached" });

@@ -115,7 +115,7 @@ test("two branches are shown side by side, with the command that only one has", 
 	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("m");
-	await driver.chooseMenuItem("Menu", "Compare branches");
+	await driver.chooseMenuItem(driver.page.locator(".branch-menu"), "Compare branches");
 	await driver.page.getByText(/^At .+, web-3 crashes, but only in the run “main branch”\./).waitFor();
 	await driver.button("Go to first difference").click();
 	const otherBranch = driver.page.getByRole("region", { name: /^Other run: / });

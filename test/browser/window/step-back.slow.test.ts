@@ -5,10 +5,9 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver, openRun } = setUpWindow();
 
-const timer = () => driver.page.getByRole("timer");
 /** The time on the window's clock. */
 const readClockUs = async (): Promise<number> => {
-	const [, minutes = "0", seconds = "0"] = /^(\d+):([\d.]+)/.exec((await timer().textContent()) ?? "") ?? [];
+	const [, minutes = "0", seconds = "0"] = /^(\d+):([\d.]+)/.exec(await driver.exactTime()) ?? [];
 	return Number(minutes) * 60_000_000 + Math.round(Number(seconds) * 1_000_000);
 };
 

@@ -71,7 +71,7 @@ test("a paused session shows the events near the viewed time, and dragging or zo
 	await driver.keyboard.press("2");
 	await driver.orderBy("Lamport time");
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
-	await driver.clock.filter({ hasText: /^00:01\.5/ }).waitFor();
+	await driver.clockAt(/^00:01\.5/).waitFor();
 	await driver.button("Whole run").click();
 	await statusText()
 		.filter({ hasText: /^[\d,]+ of 1\d,\d{3} events: drag or zoom to see the others$/ })
@@ -86,12 +86,12 @@ test("a paused session shows the events near the viewed time, and dragging or zo
 	await cutDescription.waitFor({ state: "detached" });
 	await expect.poll(largestTimestamp, eventually).toBeLessThan(initialTimestamp);
 	await driver.keyboard.press("End");
-	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:03\.000000$/).waitFor();
 	await statusText()
 		.filter({ hasText: /^the last [\d,]+ of/ })
 		.waitFor();
 	await driver.keyboard.press("Home");
-	await driver.clock.filter({ hasText: /^00:00\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:00\.000000$/).waitFor();
 	await statusText()
 		.filter({ hasText: /^the first [\d,]+ of/ })
 		.waitFor();

@@ -42,12 +42,12 @@ test("the whole run grows during play, names a brief crash, and moves the clock 
 	expect((await findText("2 s")).x).toBe(tick.x);
 
 	await canvas().click({ position: { x: tick.x - 5, y: (await findText("server-2")).y - 4 } });
-	await driver.clock.filter({ hasText: /^00:01\.[789]/ }).waitFor();
+	await driver.clockAt(/^00:01\.[789]/).waitFor();
 	await canvas().hover({ position: { x: tick.x, y: (await findText("server-2")).y - 4 } });
 	// A restart takes 100 ms.
 	await expect.poll(() => canvas().getAttribute("title"), eventually).toMatch(/^server-2: down \(2\.0 s to 2\.11 s/);
 	await canvas().press("ArrowRight");
-	await driver.clock.filter({ hasText: /^00:02\.000000$/ }).waitFor();
+	await driver.clockAt(/^00:02\.000000$/).waitFor();
 	await driver.page
 		.getByRole("status")
 		.getByText(/server-2: down/)
@@ -71,7 +71,7 @@ test("a close-up has arrows that keys and clicks select, and zooming out returns
 	await expect.poll(countYellowLines, eventually).toBe(1);
 	await canvas().click({ position: { x: (left + right) / 2, y: (top + bottom) / 2 } });
 	await expect.poll(countYellowLines, eventually).toBe(2);
-	expect(await driver.clock.textContent()).toBe("00:02.000000");
+	expect(await driver.exactTime()).toBe("00:02.000000");
 
 	await canvas().press("Enter");
 	await note(/^\d+ events$/).waitFor();
@@ -101,7 +101,7 @@ test("a branch shows where it begins, and not the later faults of its parent", a
 	await driver.showView("Timeline");
 	await row(/^server-1.*down/).waitFor();
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1200000");
-	await driver.clock.filter({ hasText: /^00:01\.2/ }).waitFor();
+	await driver.clockAt(/^00:01\.2/).waitFor();
 	await driver.command("crash server-2");
 	await note(/This branch begins at the dotted line, at 1\.2 s/).waitFor();
 	await driver.runUntil("3s");
@@ -140,5 +140,5 @@ test("until a hidden fault hits, the timeline is the same as without it", async 
 test("going to a time that a live run has passed moves the clock back", async () => {
 	await openRun({ lab: "ping", time: "3s" });
 	await driver.runUntil("1s");
-	expect(await driver.clock.textContent()).toMatch(/^00:01\.000/);
+	expect(await driver.exactTime()).toMatch(/^00:01\.000/);
 });

@@ -29,7 +29,7 @@ test("the fix repeats the user's fault beside the original, and keeping it goes 
 	await fixed.locator(".status-sentence", { hasText: /is cut/ }).waitFor();
 	await fixed.getByText("3 checks OK so far").waitFor();
 	await pane("This run: Your run").getByText("2 checks failed").waitFor();
-	expect(await driver.clock.textContent()).toBe("00:07.000000");
+	expect(await driver.exactTime()).toBe("00:07.000000");
 	expect(await driver.axe()).toEqual([]);
 
 	await driver.button("Keep the fix").click();
@@ -55,7 +55,7 @@ test("Show why opens its story while a replay plays", async () => {
 	await openRun({ ...brokenPair, time: "50s" });
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("7000000");
 	await driver.button("Play").click();
-	await driver.clock.filter({ hasNotText: "00:07.000000" }).waitFor();
+	await driver.waitForOtherTime("00:07.000000");
 	await driver.button("Show why").click();
 	await driver.page.locator(".story h2").waitFor();
 });
@@ -105,7 +105,7 @@ test("a comparison has few buttons and one scale, and takes faults by tap, right
 	await keyboard.press("Enter");
 	await page.getByRole("menuitem", { name: /^(Crash|Restart)$/ }).waitFor();
 	await keyboard.press("Escape");
-	await driver.chooseMenuItem("Menu", "Undo");
+	await driver.chooseMenuItem("Tools", "Undo");
 	await expectInBoth(/web-1 is down/);
 });
 
@@ -117,7 +117,7 @@ test("a click and x cut a link of a comparison while the Clock tool is armed", a
 	await driver.page.locator("#parameter-guard").selectOption("quorum");
 	await driver.button("Repeat and compare").click();
 	await driver.button("Close comparison").waitFor();
-	await driver.chooseMenuItem("Menu", "Clock");
+	await driver.chooseMenuItem("Tools", "Clock");
 	const a = (await readDrawing(left, names.indexOf("server-1"))).position;
 	const b = (await readDrawing(left, names.indexOf("server-2"))).position;
 	const position = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };

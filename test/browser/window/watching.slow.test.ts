@@ -30,8 +30,7 @@ const fixture = setUpWindow({
 const { driver, openRun, openSession } = fixture;
 
 const press = (key: string): Promise<void> => driver.keyboard.press(key);
-const expectClock = (time: string): Promise<void> =>
-	expect.poll(() => driver.clock.textContent(), eventually).toBe(time);
+const expectClock = (time: string): Promise<void> => expect.poll(() => driver.exactTime(), eventually).toBe(time);
 
 async function expectStop(text: string | RegExp, time: string): Promise<void> {
 	await driver.page.locator(".stop-text", { hasText: text }).waitFor({ state: "attached" });
@@ -177,7 +176,7 @@ test("Next event pauses a playing replay at an event", async () => {
 	await openSession("plain");
 	await driver.chooseMenuItem("Speed", "0.01×");
 	await driver.button("Play").click();
-	await driver.clock.filter({ hasNotText: "00:00.000000" }).waitFor();
+	await driver.waitForOtherTime("00:00.000000");
 	await driver.button("Next event").click();
 	await driver.button("Play").waitFor();
 	await press("i");

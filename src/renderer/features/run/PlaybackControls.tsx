@@ -2,20 +2,18 @@
 
 import { type LucideIcon, Pause, Play, RotateCcw, SkipForward, Square, StepBack, StepForward } from "lucide-react";
 import type { ReactElement } from "react";
-import { roleResolver } from "../../../os/profiles.ts";
-import { isEndless } from "../../../shared/plan/free-play.ts";
 import { type Speed, speedText } from "../../maths/speed-scale.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
 import { IconButton } from "../../parts/IconButton.tsx";
-import { Menu, MenuHeading, MenuItem, MenuLine } from "../../parts/Menu.tsx";
-import type { WaitFor } from "../../state/contract-types.ts";
+import { Menu, MenuEntries } from "../../parts/Menu.tsx";
 import { strings } from "../../strings.ts";
+import { RunMenu } from "./actions/RunMenu.tsx";
+import { actionEntry, goToMenu } from "./actions/run-menus.ts";
 import { runWindowAction } from "./actions/window-actions.ts";
 import { RunClock } from "./frame/RunClock.tsx";
 import { ThreadsLabel } from "./frame/ThreadsLabel.tsx";
 import { WatchButton } from "./frame/WatchButtons.tsx";
-import { WindowActionItem } from "./frame/WindowActionItem.tsx";
-import { canAdvance, canBeResumed } from "./state/commands/run-commands.ts";
+import { canBeResumed } from "./state/commands/run-commands.ts";
 import { isPlaying, isRunningAhead, type RunState } from "./state/run-state.ts";
 import { Scrubber } from "./timeline/Scrubber.tsx";
 
@@ -57,7 +55,7 @@ export function PlaybackControls(): ReactElement {
 			<SpeedMenu />
 			<Scrubber />
 			<Menu button={labels.goTo} side="top">
-				<GoToItems />
+				<RunMenu menu={goToMenu} />
 			</Menu>
 		</section>
 	);
@@ -83,21 +81,17 @@ function PlayButton(): ReactElement {
 
 function SpeedMenu(): ReactElement {
 	const run = useRun();
+	const app = useApp();
 	const speed = useRunState((state) => state.speed);
+	const choices = menuSpeeds.map((choice) => ({
+		label: choice === "max" ? labels.fullSpeed : speedText(choice),
+		isChosen: choice === speed,
+		onSelect: () => void run.setSpeed(choice),
+	}));
 	return (
 		<div className="speed">
 			<Menu button={speedText(speed)} label={labels.speed(speedText(speed))} side="top" align="start">
-				{menuSpeeds.map((choice) => (
-					<MenuItem
-						key={choice}
-						label={choice === "max" ? labels.fullSpeed : speedText(choice)}
-						isChosen={choice === speed}
-						onSelect={() => void run.setSpeed(choice)}
-					/>
-				))}
-				<MenuLine />
-				<WindowActionItem id="slower" />
-				<WindowActionItem id="faster" />
+				<MenuEntries entries={[choices, [...actionEntry(app, "slower"), ...actionEntry(app, "faster")]]} />
 			</Menu>
 			<ActualSpeed />
 		</div>
@@ -111,57 +105,4 @@ function ActualSpeed(): ReactElement | null {
 		return isPlaying(state) && isBehind ? Number(paceRatio.toPrecision(2)) : 0;
 	});
 	return actualSpeed > 0 ? <small className="soft number">{labels.pace(speedText(actualSpeed))}</small> : null;
-}
-
-function GoToItems(): ReactElement {
-	const run = useRun();
-	const isWatching = useRunState((state) => state.mode === "watching");
-	const hasNoteStops = useRunState((state) => state.pinnedNotes.length > 0) && isWatching;
-	const isLive = useRunState((state) => canAdvance(state.run)) && !isWatching;
-	const isBeforeLive = useRunState((state) => state.cursorUs !== null) && isLive;
-	const hasEnd = !isLive || !isEndless(run.state.run);
-	const hasEndedEarly = useRunState((state) => canBeResumed(state.run));
-	return (
-		<>
-			<WindowActionItem id="toStart" />
-			{(isBeforeLive || hasEnd) && (
-				<WindowActionItem id="toEnd" label={isBeforeLive ? labels.toPresent : labels.toEnd} />
-			)}
-			{isBeforeLive && hasEnd && (
-				<MenuItem label={labels.toEnd} onSelect={() => void run.goTo(run.state.run.untilUs)} />
-			)}
-			<WindowActionItem id="stepMessage" />
-			<WindowActionItem id="nextTurningPoint" label={hasNoteStops ? strings.watch.nextNote : undefined} />
-			<WindowActionItem id="previousTurningPoint" label={hasNoteStops ? strings.watch.previousNote : undefined} />
-			<WindowActionItem id="watch" />
-			<WindowActionItem id="stopWatching" />
-			{hasEndedEarly && <MenuItem label={strings.run.continue} onSelect={() => void run.commands.resume()} />}
-			{isLive && <RunUntilItems />}
-		</>
-	);
-}
-
-const leaderConditions: readonly (readonly [label: string, waitFor: WaitFor])[] = [
-	[labels.until.leader, { kind: "leader" }],
-];
-const eventConditions: readonly (readonly [label: string, waitFor: WaitFor])[] = [
-	[labels.until.checkFails, { kind: "checkFails" }],
-	[labels.until.crash, { kind: "event", event: "nodeCrashed", node: null }],
-	[labels.until.drop, { kind: "event", event: "messageDropped", node: null }],
-];
-
-function RunUntilItems(): ReactElement {
-	const app = useApp();
-	const run = useRun();
-	const hasLeaders = roleResolver.publishesLeadership(run.plan);
-	return (
-		<>
-			<MenuLine />
-			<MenuHeading>{labels.runUntil}</MenuHeading>
-			<MenuItem label={labels.until.time} onSelect={() => app.openDialog({ kind: "untilTime" })} />
-			{[...eventConditions, ...(hasLeaders ? leaderConditions : [])].map(([label, waitFor]) => (
-				<MenuItem key={label} label={label} onSelect={() => void run.runUntil({ untilUs: null, waitFor }, label)} />
-			))}
-		</>
-	);
 }

@@ -33,17 +33,16 @@ function findChanges({
 }
 
 /** A paused server has not yet answered its last command, so the menu offers both. */
-const drainItems = (node: number): readonly MenuItem<{ readonly node: number; readonly line: string }>[] => [
-	{
-		id: "drainMenu",
-		label: "Draining",
-		icon: "pause",
-		items: [
-			{ id: "drain", label: "Drain server", icon: "pause", command: { node, line: "drain" } },
-			{ id: "undrain", ...undrainButton, command: { node, line: "undrain" } },
-		],
-	},
-];
+const serverMenu = (node: number, names: string): MenuItem<{ readonly node: number; readonly line: string }> => ({
+	id: "askMenu",
+	label: "Ask",
+	icon: "ask",
+	items: [
+		{ id: "drain", label: "Drain server", icon: "pause", command: { node, line: "drain" } },
+		{ id: "undrain", ...undrainButton, command: { node, line: "undrain" } },
+		{ id: "ask", label: "Other request…", icon: "ask", prompt: names },
+	],
+});
 
 export const ask: CommandDescriptor<"node", { readonly line: string } & AttachmentClause> = {
 	target: "node",
@@ -79,8 +78,9 @@ export const ask: CommandDescriptor<"node", { readonly line: string } & Attachme
 	menu: {
 		section: "ask",
 		node: ({ plan, node, names }) => [
-			...(plan.nodes[node]?.services.some(({ service }) => service === "web-server") ? drainItems(node) : []),
-			{ id: "ask", label: "Ask…", icon: "ask", prompt: names },
+			plan.nodes[node]?.services.some(({ service }) => service === "web-server")
+				? serverMenu(node, names)
+				: { id: "ask", label: "Ask…", icon: "ask", prompt: names },
 		],
 	},
 };

@@ -11,7 +11,7 @@ import { agreeing } from "../wording.ts";
 
 const diskFactorMax = 100_000;
 /** Maximum number of drives with a menu item. The others are reached through the palette. */
-const drivesShownMax = 6;
+const drivesShownMax = 4;
 
 /** The smallest number of drives among the targets; at least 1. */
 function requireDrives(

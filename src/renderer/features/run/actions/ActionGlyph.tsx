@@ -3,6 +3,7 @@ import {
 	ArrowRight,
 	BrickWall,
 	Clock,
+	Ellipsis,
 	Eraser,
 	GitBranch,
 	HardDrive,
@@ -54,6 +55,7 @@ const actionIcons: { readonly [icon in ActionIcon]: LucideIcon } = {
 	select: MousePointer2,
 	partition: BrickWall,
 	repair: Wrench,
+	rest: Ellipsis,
 };
 
 export function ActionGlyph({ icon }: { readonly icon: ActionIcon }): ReactElement {

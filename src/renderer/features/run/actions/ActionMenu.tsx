@@ -4,23 +4,17 @@
  */
 
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { MessageSquarePlus } from "lucide-react";
 import { Fragment, type KeyboardEvent, type ReactElement, useRef } from "react";
 import { createPortal } from "react-dom";
 import type { AppController } from "../../../app/app-controller.ts";
 import { returnFocus } from "../../../parts/focus.ts";
 import { MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
-import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
-import type { Target } from "../state/run-state.ts";
 import { ActionGlyph } from "./ActionGlyph.tsx";
 import { type Action, flattenActions } from "./actions.ts";
 import { availableActions, type MenuAnchor, performAction } from "./perform-action.ts";
 import { targetName } from "./targets.ts";
-import { writeNote } from "./write-note.ts";
-
-const noteKey = "o";
 
 interface ActionMenuProps {
 	readonly app: AppController;
@@ -33,8 +27,6 @@ interface ActionMenuProps {
 export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactElement {
 	// Re-render while open: a state change can enable or disable actions.
 	useStore(run.store, (state) => (menu === null ? null : state.listed));
-	// A lesson, the workbench and a comparison have no panel for notes.
-	const noteTarget = app.state.current === run && run.state.mode !== "comparing" ? menu?.target : undefined;
 	const hasAimed = useRef(false);
 	const aimAtLink = (link: number | undefined): void => {
 		if (link === undefined && !hasAimed.current) return;
@@ -52,18 +44,13 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 		if (menu?.onChoose !== undefined) menu.onChoose(action);
 		else if (menu !== null) void performAction(app, run, menu.target, action, menu);
 	};
-	const writeNoteAt = (target: Target): void => {
-		void run.selection.select(target);
-		writeNote(run);
-	};
 	/** The window ignores shortcuts while a menu is open, although the items show theirs. */
 	const chooseByKey = (event: KeyboardEvent): void => {
 		// Enter belongs to the focused item.
 		if (event.key.length > 1 || event.ctrlKey || event.metaKey || event.altKey) return;
 		const action = flattenActions(actions).find(({ key }) => key === event.key);
-		if (action !== undefined) choose(action);
-		else if (event.key === noteKey && noteTarget?.kind === "node") writeNoteAt(noteTarget);
-		else return;
+		if (action === undefined) return;
+		choose(action);
 		event.preventDefault();
 		onClose();
 	};
@@ -91,14 +78,6 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 					>
 						<Menu.Label className="menu-label label">{targetName(run, menu.target)}</Menu.Label>
 						<ActionItems actions={actions} onChoose={choose} onPoint={aimAtLink} />
-						{noteTarget?.kind === "node" && (
-							<MenuItem
-								label={strings.notes.newHere}
-								icon={<MessageSquarePlus size={16} aria-hidden="true" />}
-								shortcut={noteKey}
-								onSelect={() => writeNoteAt(noteTarget)}
-							/>
-						)}
 					</Menu.Content>
 				</Menu.Portal>
 			)}
@@ -119,7 +98,7 @@ function ActionItems({ actions, onChoose, onPoint }: ActionItemsProps): ReactEle
 			{actions.map((action, index) => (
 				<Fragment key={action.link ?? action.id}>
 					{action.hasSeparator && index > 0 && <MenuLine />}
-					{action.items === undefined ? (
+					{action.items === undefined || action.disabledReason !== undefined ? (
 						<MenuItem
 							label={action.label}
 							icon={<ActionGlyph icon={action.icon} />}

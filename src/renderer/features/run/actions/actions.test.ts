@@ -18,9 +18,9 @@ const changed: LinkView = { ...healthy, changes: ["lossRatio 0.1", "floorUs 5"] 
 
 /** The menus of every kind of target in each of its states. */
 const menus: readonly (readonly Action[])[] = [
-	nodeActions({ ...plan, names: ["http.request"] }, 0, up, false),
+	nodeActions({ ...plan, names: ["http.request"] }, 0, up),
 	...[up, down, degraded, { ...up, status: "paused" } as NodeView, { ...up, factorMilli: 4_000 } as NodeView].map(
-		(view) => nodeActions(plan, 0, view, false),
+		(view) => nodeActions(plan, 0, view),
 	),
 	...[
 		undefined,
@@ -79,18 +79,18 @@ test("the node menu offers each degradation, and the recovery while it is active
 	expect(linesOf(menus[0])).toEqual(
 		expect.arrayContaining(["fill disk a", "slow disk a 100x", "fail requests a 100%", "slow a 10000x"]),
 	);
-	expect(linesOf(nodeActions(plan, 0, degraded, false))).toEqual(
+	expect(linesOf(nodeActions(plan, 0, degraded))).toEqual(
 		expect.arrayContaining(["free disk a", "slow disk a 1x", "fail requests a 0%"]),
 	);
-	expect(linesOf(nodeActions(plan, 0, up, false))).not.toContain("fail requests a 100%");
+	expect(linesOf(nodeActions(plan, 0, up))).not.toContain("fail requests a 100%");
 });
 
 test("only a web server's menu offers draining", () => {
 	const nodes = plan.nodes.map((node) => ({ ...node, services: [{ service: "web-server", config: null }] }));
 	const asksOf = (menu: readonly Action[]): readonly string[] =>
 		flattenActions(menu).flatMap(({ line }) => (line?.startsWith("ask ") ? [line] : []));
-	expect(asksOf(nodeActions({ ...plan, nodes }, 0, up, false))).toEqual(['ask a "drain"', 'ask a "undrain"']);
-	expect(asksOf(nodeActions(plan, 0, up, false))).toEqual([]);
+	expect(asksOf(nodeActions({ ...plan, nodes }, 0, up))).toEqual(['ask a "drain"', 'ask a "undrain"']);
+	expect(asksOf(nodeActions(plan, 0, up))).toEqual([]);
 });
 
 test("IDs, labels and shortcuts are unique within a menu", () => {
@@ -106,9 +106,9 @@ test("IDs, labels and shortcuts are unique within a menu", () => {
 
 describe("default actions", () => {
 	test("a running node offers crash, and a down node offers restart", () => {
-		expect(nodeActions(plan, 0, up, false)[0]?.line).toBe("crash a");
-		expect(nodeActions(plan, 0, down, false)[0]?.line).toBe("restart a");
-		expect(nodeActions(plan, 0, { ...up, status: "paused" } as NodeView, false)[1]?.line).toBe("resume a");
+		expect(nodeActions(plan, 0, up)[0]?.line).toBe("crash a");
+		expect(nodeActions(plan, 0, down)[0]?.line).toBe("restart a");
+		expect(nodeActions(plan, 0, { ...up, status: "paused" } as NodeView)[1]?.line).toBe("resume a");
 	});
 
 	test("a cut link offers heal, also per direction", () => {
@@ -148,14 +148,14 @@ describe("disabled actions give a reason", () => {
 		menu.flatMap(({ id, disabledReason }) => (disabledReason === undefined ? [] : [`${id}: ${disabledReason}`]));
 
 	test("for a node", () => {
-		expect(reasons(nodeActions(plan, 0, up, false))).toEqual([]);
-		expect(reasons(nodeActions(plan, 0, undefined, false))).toEqual([]);
-		expect(reasons(nodeActions(plan, 0, paused, false))).toEqual([]);
-		expect(reasons(nodeActions(plan, 0, down, false))).toEqual([
+		expect(reasons(nodeActions(plan, 0, up))).toEqual([]);
+		expect(reasons(nodeActions(plan, 0, undefined))).toEqual([]);
+		expect(reasons(nodeActions(plan, 0, paused))).toEqual([]);
+		expect(reasons(nodeActions(plan, 0, down))).toEqual([
 			"pause: a is down. Only a running node can be paused",
 			"ask: a is down and cannot answer",
 		]);
-		expect(reasons(nodeActions(plan, 0, starting, false))).toEqual([
+		expect(reasons(nodeActions(plan, 0, starting))).toEqual([
 			"pause: a is starting. Only a running node can be paused",
 			"ask: a is starting and cannot answer",
 		]);

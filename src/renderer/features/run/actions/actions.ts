@@ -2,6 +2,7 @@
  * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a
  * command, a command prefix, a submenu or a pure UI action such as inspect. Pure.
  */
+import type { RunMode } from "../../../../application/contract/window-actions.ts";
 import type { CommandKind } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
 import type { FaultState } from "../../../../shared/health/active-faults.ts";
@@ -35,6 +36,24 @@ export interface Action {
 	readonly items?: readonly Action[];
 	/** Draw a separator before this item. */
 	readonly hasSeparator?: boolean;
+	/** In other modes, the action is in no menu. Default: all. */
+	readonly modes?: readonly RunMode[];
+}
+
+/** No menu of the run screen is longer. */
+export const menuEntriesMax = 9;
+
+/** Moves the end of a menu that is too long into a submenu. */
+export function fitMenu(actions: readonly Action[]): readonly Action[] {
+	if (actions.length <= menuEntriesMax) return actions;
+	const items = fitMenu(actions.slice(menuEntriesMax - 1));
+	const rest: Action = { id: "restMenu", label: strings.actions.rest, icon: "rest", items };
+	return [...actions.slice(0, menuEntriesMax - 1), ...separated(rest)];
+}
+
+/** Leaves out what the mode does not allow. */
+export function actionsInMode(actions: readonly Action[], mode: RunMode): readonly Action[] {
+	return actions.filter(({ modes }) => modes?.includes(mode) ?? true);
 }
 
 /** Replaces each submenu by its items. */

@@ -7,14 +7,12 @@ import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { formatShortDuration } from "../../../../shared/time-text.ts";
 import { strings } from "../../../strings.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
-import { type Action, type ClusterState, separated } from "./actions.ts";
+import { type Action, type ClusterState, menuEntriesMax, separated } from "./actions.ts";
 import { groupsOf, type NodesTarget, nameInSentence, nodesOf, targetName } from "./targets.ts";
 
 export type LinkOwner = NodesTarget | Extract<DrawnTarget, { readonly kind: "links" }>;
 
 const labels = strings.faultTools.links;
-/** Fits a window that is 720 pixels high. A longer list is split into submenus. */
-const itemsMax = 12;
 
 export const isSwitch = (vertex: number, plan: Plan): boolean => vertex >= plan.nodes.length;
 
@@ -47,9 +45,10 @@ function latencyText(link: number, { plan, view }: ClusterState): string {
 	return [...new Set(floorsUs.map(formatShortDuration))].join(" / ");
 }
 
+/** Splits a long list into submenus. */
 function paged(items: readonly Action[]): readonly Action[] {
-	if (items.length <= itemsMax) return items;
-	const size = Math.max(itemsMax, Math.ceil(items.length / itemsMax));
+	if (items.length <= menuEntriesMax) return items;
+	const size = Math.max(menuEntriesMax, Math.ceil(items.length / menuEntriesMax));
 	return Array.from({ length: Math.ceil(items.length / size) }, (_, page): Action => {
 		const part = items.slice(page * size, (page + 1) * size);
 		const first = required(part[0], "the first link of a page");

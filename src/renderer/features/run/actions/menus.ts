@@ -3,6 +3,7 @@
  * their sections and adds the actions that are not commands. Pure.
  */
 
+import { singleRunModes } from "../../../../application/contract/window-actions.ts";
 import { isLost } from "../../../../drawing/flights.ts";
 import type { LinkDirection } from "../../../../shared/command/addresses.ts";
 import { type Command, type CommandKind, commandKinds, descriptors } from "../../../../shared/command/command.ts";
@@ -21,7 +22,13 @@ import { type Action, separated } from "./actions.ts";
 import { type NodeStates, statusDisabledReason } from "./disabled-reason.ts";
 
 const labels = strings.actions;
-export const inspectAction: Action = { id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter" };
+export const inspectAction: Action = {
+	id: "inspect",
+	label: labels.inspect,
+	icon: "inspect",
+	key: "Enter",
+	modes: singleRunModes,
+};
 const moreAction: Action = { id: "more", label: labels.more, icon: "command", key: "/" };
 
 function toAction(kind: CommandKind, item: MenuItem<object>, plan: Plan): Action {
@@ -54,39 +61,32 @@ function sectionsOf<Place extends keyof MenuContexts>(
 }
 
 /** The default action comes first: restart for a node that is down or off, otherwise crash. */
-export function nodeActions(
-	plan: Plan,
-	node: number,
-	view: NodeView | undefined,
-	isPicked: boolean,
-): readonly Action[] {
+export function nodeActions(plan: Plan, node: number, view: NodeView | undefined): readonly Action[] {
 	const { status, factorMilli = 1_000, faults = noNodeFaults } = view ?? {};
 	const context = { plan, node, nodes: [node], names: nodeName(node, plan), status, factorMilli, faults };
 	const sections = sectionsOf("node", context, { plan, nodes: { [node]: view } });
 	return [
 		...sections("status", "load", "network", "requests"),
-		...separated({ id: "diskMenu", label: labels.disk, icon: "drive", items: sections("disk") }),
+		{ id: "diskMenu", label: labels.disk, icon: "drive", items: sections("disk") },
 		{ id: "clockTool", label: labels.clock, icon: "clock" },
 		...sections("ask"),
-		...separated(inspectAction),
-		{ id: "trace", label: labels.trace, icon: "events" },
-		{ id: "pick", label: isPicked ? labels.unpick : labels.pick, icon: "pick", key: "p" },
-		moreAction,
+		...separated(moreAction),
 	];
 }
 
-/** For a region, the selection or the whole cluster. A command skips the nodes that it does not apply to. */
+/**
+ * For a region, the selection or the whole cluster. A command skips the nodes that it does not apply to.
+ * The rarest come last, because the end of this menu goes into a submenu.
+ */
 export function groupActions(plan: Plan, nodes: readonly number[], views: NodeStates["nodes"]): readonly Action[] {
 	const names = nodes.map((node) => nodeName(node, plan)).join(" ");
 	const offNodes = nodes.filter((node) => views[node]?.status === "off");
 	const sections = sectionsOf("group", { plan, nodes, names, offNodes }, { plan, nodes: views });
 	return [
-		...sections("status"),
+		...sections("status", "load"),
 		...separated(...sections("network")),
-		...separated(...sections("load", "requests")),
-		...sections("clock"),
-		...sections("disk"),
-		...separated({ id: "pickAll", label: labels.pickAll, icon: "pick" }),
+		{ id: "pickAll", label: labels.pickAll, icon: "pick" },
+		...sections("clock", "disk"),
 	];
 }
 
@@ -126,7 +126,8 @@ export function messageActions(
 	plan: Plan,
 	flight: Pick<FlightView, "from" | "sequence" | "lostUs">,
 ): readonly Action[] {
-	const views: readonly Action[] = [inspectAction, { id: "trace", label: labels.traceMessage, icon: "events" }];
+	const trace: Action = { id: "trace", label: labels.traceMessage, icon: "events", modes: singleRunModes };
+	const views = [inspectAction, trace];
 	if (isLost(flight)) return views;
 	const { from, sequence } = flight;
 	const name = `${nodeName(from, plan)}#${sequence}`;

@@ -22,19 +22,7 @@ export interface MenuAnchor {
 }
 
 export function availableActions(run: RunController, target: DrawnTarget): readonly Action[] {
-	const actions = menuOf(target, clusterStateOf(run.state));
-	return run.state.mode !== "comparing" ? actions : withoutPanels(run, actions);
-}
-
-/** A comparison has no side panel. An item that would inspect a link lists that link's actions instead. */
-function withoutPanels(run: RunController, actions: readonly Action[]): readonly Action[] {
-	return actions.flatMap((action) => {
-		const { id, link, items } = action;
-		if (id === "inspect" && link !== undefined)
-			return { ...action, items: availableActions(run, { kind: "link", link }) };
-		if (id === "inspect" || id === "trace") return [];
-		return items === undefined ? action : { ...action, items: withoutPanels(run, items) };
-	});
+	return menuOf(target, clusterStateOf(run.state), run.state.mode);
 }
 
 /** Search query for the target's events. */
@@ -72,9 +60,6 @@ export async function performAction(
 		case "trace":
 			run.panels.setSearch(searchQueryFor(run, target));
 			run.panels.showEvents("all");
-			return;
-		case "pick":
-			if (target.kind === "node") run.selection.togglePicked(target.node);
 			return;
 		case "pickAll":
 			if (target.kind === "group") run.selection.pick(target.group.nodes);

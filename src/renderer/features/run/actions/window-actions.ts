@@ -9,6 +9,7 @@ import {
 } from "../../../../application/contract/window-actions.ts";
 import { isLost } from "../../../../drawing/flights.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
+import { required } from "../../../../shared/errors.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { openFileDialog } from "../../../app/import-files.ts";
 import { nextSpeed } from "../../../maths/speed-scale.ts";
@@ -103,7 +104,7 @@ function partitionSelectedNodes(run: RunController, app: AppController): void {
 	} else app.showRejection(sentence(command.disabledReason));
 }
 
-type RunActionId = Extract<(typeof windowActions)[number], { readonly needsRun: true }>["id"];
+type RunActionId = Extract<(typeof windowActions)[number], { readonly modes: unknown }>["id"];
 
 const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	togglePlay: (run) => void run.togglePlay(),
@@ -212,13 +213,19 @@ const workbenchActions: ReadonlySet<WindowActionId> = new Set([
 	"clearSelection",
 ]);
 
+export function windowActionOf(id: WindowActionId): WindowActionEntry {
+	return required(
+		windowActions.find((action) => action.id === id),
+		`the window action ${id}`,
+	);
+}
+
 /** The run that an action applies to; null if there is none, or if its mode does not allow the action. */
 function runFor({ state }: AppController, id: WindowActionId): RunController | null {
 	// A browser can only download a copy.
 	if ((id === "save" || id === "saveAs") && !state.hasOpenDialog) return null;
 	const run = state.current ?? (workbenchActions.has(id) ? state.workbenchRun : null);
-	const action: WindowActionEntry | undefined = windowActions.find((candidate) => candidate.id === id);
-	return run === null || action?.modes?.includes(run.state.mode) === false ? null : run;
+	return run === null || windowActionOf(id).modes?.includes(run.state.mode) === false ? null : run;
 }
 
 export const isWindowActionAvailable = (app: AppController, id: WindowActionId): boolean =>

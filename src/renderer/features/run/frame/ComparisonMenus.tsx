@@ -1,10 +1,11 @@
 /** The controls in a comparison's tab row, which stand in for the tools and the side column of a single run. */
 import type { ReactElement } from "react";
-import { useRun, useRunState } from "../../../parts/context.ts";
-import { Menu, MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { Menu, MenuEntries, MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
+import { actionEntry } from "../actions/run-menus.ts";
 import { barTools } from "../state/commands/tool.ts";
 import { MoreItems } from "../tools/ToolBar.tsx";
 import { useTool } from "../tools/use-tool.ts";
@@ -12,7 +13,6 @@ import type { DrawingPair } from "../topology/drawing-pair.ts";
 import { DrawingItems } from "../topology/ViewMenu.tsx";
 import { TabRowMenu } from "./TabRowMenu.tsx";
 import { ActionButton } from "./TryThis.tsx";
-import { WindowActionItem } from "./WindowActionItem.tsx";
 
 export function ComparisonViewMenu({ pair: { store } }: { readonly pair: DrawingPair }): ReactElement {
 	const { leading, hasLegend } = useStore(store, (state) => state);
@@ -42,9 +42,11 @@ export function ComparisonControls(): ReactElement {
 }
 
 function ToolItems(): ReactElement {
+	const app = useApp();
 	const { selection } = useRun();
 	const armed = useTool();
 	const canRedo = useRunState((state) => state.undone.length > 0);
+	const redo = canRedo ? actionEntry(app, "redo", strings.run.redo) : [];
 	return (
 		<>
 			{barTools.map((tool) => (
@@ -60,8 +62,7 @@ function ToolItems(): ReactElement {
 				<MoreItems />
 			</Submenu>
 			<MenuLine />
-			<WindowActionItem id="undo" label={strings.run.undo} />
-			{canRedo && <WindowActionItem id="redo" label={strings.run.redo} />}
+			<MenuEntries entries={[[...actionEntry(app, "undo", strings.run.undo), ...redo]]} />
 		</>
 	);
 }

@@ -3,7 +3,7 @@
 import { LoaderCircle } from "lucide-react";
 import type { ReactElement } from "react";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
-import { formatShortDuration, formatStopwatch } from "../../../../shared/time-text.ts";
+import { formatRunClock, formatShortDuration, formatStopwatch } from "../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -13,6 +13,7 @@ import { horizonUs, isPlaying, isRunningAhead, type RunState, shownUs } from "..
 const labels = strings.run;
 /** From this multiple of the selected speed on, a quiet stretch is visibly hurried. */
 const skippingRatioMin = 1.5;
+const tenthsSpeedMin = 0.1;
 const hourUs = 3_600_000_000;
 
 export function RunClock(): ReactElement {
@@ -25,14 +26,24 @@ export function RunClock(): ReactElement {
 	);
 }
 
+/** Where the user looks at single events. While the run plays, the microseconds would only flicker. */
+function showsMicroseconds(state: RunState): boolean {
+	const isInAllEvents = state.tab === "events" && state.eventsView === "all";
+	return !isPlaying(state) && (state.isStepping || state.isCloseUp || isInAllEvents);
+}
+
+/** In slow motion, tenths would seem to stand still. */
+const isTooSlowForTenths = ({ speed }: RunState): boolean => speed !== "max" && speed < tenthsSpeedMin;
+
 function Time(): ReactElement {
-	const { main, fine } = formatStopwatch(useRunState((state) => Math.floor(shownUs(state))));
-	// The microseconds would only flicker.
-	const isMoving = useRunState(isPlaying);
+	const atUs = useRunState((state) => Math.floor(shownUs(state)));
+	const isExact = useRunState(showsMicroseconds);
+	const isSlow = useRunState(isTooSlowForTenths);
+	const { main, fine } = formatStopwatch(atUs);
 	return (
-		<span className={isMoving ? "clock is-moving" : "clock"} role="timer" aria-live="off">
-			{main}
-			<small>{fine}</small>
+		<span className="clock" role="timer" aria-live="off" title={`${main}${fine}`}>
+			{formatRunClock(atUs, isExact || isSlow ? 3 : 1)}
+			{isExact && <small>{fine}</small>}
 		</span>
 	);
 }

@@ -12,9 +12,10 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { showsDesign } from "../../lessons/state/step-view.ts";
 import { variantName } from "../../start/state/contrasts.ts";
+import { RunMenu } from "../actions/RunMenu.tsx";
+import { mainMenu } from "../actions/run-menus.ts";
 import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
 import { BranchMenu } from "./BranchMenu.tsx";
-import { MainMenuItems } from "./MainMenuItems.tsx";
 import { NewNoteButton } from "./WatchButtons.tsx";
 
 const labels = strings.explore;
@@ -57,7 +58,7 @@ export function RunHeader(): ReactElement {
 				}
 				hasChevron={false}
 			>
-				<MainMenuItems />
+				<RunMenu menu={mainMenu} />
 			</Menu>
 			<FullScreenButton />
 		</header>

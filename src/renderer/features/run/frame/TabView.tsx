@@ -1,8 +1,6 @@
 /** The view of one tab, for a single run or for one pane of a comparison. */
 import { type ComponentType, lazy, type ReactElement, useEffect } from "react";
 import { useRun, useRunState } from "../../../parts/context.ts";
-import { Menu, MenuItem } from "../../../parts/Menu.tsx";
-import { strings } from "../../../strings.ts";
 import { Terminal } from "../../../views/shell/Terminal.tsx";
 import { EventsTab } from "../panels/events/EventsTab.tsx";
 import { ServicesTab } from "../panels/ServicesTab.tsx";
@@ -10,7 +8,7 @@ import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
 import type { RunTab } from "../state/run-state.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
 import { Topology } from "../topology/Topology.tsx";
-import { TabRowMenu } from "./TabRowMenu.tsx";
+import { TableViewMenu } from "../topology/ViewMenu.tsx";
 import { useKeptDraft } from "./use-kept-draft.ts";
 
 // A view with which a run can open is not lazy, because React delays the end of a suspension by up to 300 ms.
@@ -35,16 +33,11 @@ export function TabView({ tab }: { readonly tab: RunTab }): ReactElement {
 }
 
 function Cluster(): ReactElement {
-	const { panels } = useRun();
 	const isTableShown = useRunState((state) => state.isTableShown);
 	if (!isTableShown) return <Topology />;
 	return (
 		<>
-			<TabRowMenu>
-				<Menu button={strings.topology.view}>
-					<MenuItem label={strings.tabs.showTable} shortcut="n" isOn onSelect={() => panels.showCluster()} />
-				</Menu>
-			</TabRowMenu>
+			<TableViewMenu />
 			<NodesPanel />
 		</>
 	);

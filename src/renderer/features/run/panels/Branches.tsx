@@ -9,6 +9,7 @@ import type { BranchView } from "../../../state/contract-types.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { openBranch } from "../actions/open-branch.ts";
+import { windowActionOf } from "../actions/window-actions.ts";
 import { nameBranch } from "../state/comparison/comparison-text.ts";
 import { layOutBranches } from "./branch-layout.ts";
 
@@ -40,12 +41,10 @@ export function Branches(): ReactElement {
 			<div className="section-head" style={{ marginBlockEnd: 0 }}>
 				<h2>{labels.label}</h2>
 				<p>{labels.hint}</p>
-				<button
-					type="button"
-					className="button"
-					style={{ marginInlineStart: "auto" }}
-					onClick={() => void app.jobs.verify(session)}
-				>
+				<button type="button" className="button" style={{ marginInlineStart: "auto" }} onClick={() => void run.fork()}>
+					{windowActionOf("newBranch").text}
+				</button>
+				<button type="button" className="button" onClick={() => void app.jobs.verify(session)}>
 					{labels.verify}
 				</button>
 			</div>

@@ -123,6 +123,10 @@ export interface RunState {
 	/** The run is advancing at full speed to a time that the user has selected. */
 	readonly runAhead: { readonly fromUs: number; readonly toUs: number } | null;
 	readonly isReplaying: boolean;
+	/** The user came to the displayed time by a step from event to event. */
+	readonly isStepping: boolean;
+	/** A timeline is in view, and shows its close-up. */
+	readonly isCloseUp: boolean;
 	/** The time at which the run last paused because the user had left it alone. */
 	readonly unattendedUs: number | null;
 	readonly speed: Speed;
@@ -218,6 +222,8 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		shownSeekCount: 0,
 		runAhead: null,
 		isReplaying: false,
+		isStepping: false,
+		isCloseUp: false,
 		unattendedUs: null,
 		speed: plan.freePlay?.speed ?? 1,
 		paceRatio: 0,

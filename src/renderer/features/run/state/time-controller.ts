@@ -73,6 +73,7 @@ export class TimeController {
 
 	async play(): Promise<void> {
 		this.#run.enter(this.#run.state.mode);
+		this.#run.store.set({ isStepping: false });
 		const { cursorUs, run } = this.#run.state;
 		if (cursorUs === null) {
 			if (this.#mode === "paused") await this.#setMode("running");
@@ -132,7 +133,8 @@ export class TimeController {
 
 	/** Shows a time that the run has reached. A live run goes on meanwhile. */
 	showRecorded(atUs: number, { isSeek = atUs !== shownUs(this.#run.state) }: SeekOptions = {}): void {
-		this.#run.store.set({ cursorUs: atUs, seekCount: this.#run.state.seekCount + Number(isSeek) });
+		const seekCount = this.#run.state.seekCount + Number(isSeek);
+		this.#run.store.set({ cursorUs: atUs, seekCount, isStepping: false });
 		this.#dependencies.snapshots.request(atUs);
 	}
 
@@ -171,7 +173,8 @@ export class TimeController {
 	 */
 	async #control(send: () => Promise<object>, toUs?: number): Promise<void> {
 		this.#askedMode = null;
-		this.#run.store.set({ runAhead: toUs === undefined ? null : { fromUs: this.#run.state.run.virtualUs, toUs } });
+		const runAhead = toUs === undefined ? null : { fromUs: this.#run.state.run.virtualUs, toUs };
+		this.#run.store.set({ runAhead, isStepping: false });
 		if ((await this.#dependencies.attempt(send())) === undefined) this.#run.store.set({ runAhead: null });
 	}
 
@@ -181,20 +184,23 @@ export class TimeController {
 	}: SeekOptions = {}): void {
 		const { present, mode, run } = this.#run.state;
 		const seekCount = this.#run.state.seekCount + Number(isSeek);
-		this.#run.store.set({ cursorUs: mode === "watching" ? run.virtualUs : null, isReplaying: false, seekCount });
+		this.#run.store.set({
+			cursorUs: mode === "watching" ? run.virtualUs : null,
+			isReplaying: false,
+			seekCount,
+			isStepping: false,
+		});
 		if (present !== null) this.#dependencies.snapshots.show(present);
 	}
 
 	async stepEvent(): Promise<void> {
-		if (this.#run.state.cursorUs === null && this.#run.canAdvance)
-			await this.#control(() => this.#run.client.call("runs.stepEvent", { runId: this.#run.id }));
+		if (this.#run.state.cursorUs === null && this.#run.canAdvance) await this.#stepLive("runs.stepEvent");
 		else await this.#stepRecorded({ kinds: null, backwards: false });
 	}
 
 	async stepMessage(): Promise<void> {
 		this.#waitLabel = "";
-		if (this.#run.state.cursorUs === null && this.#run.canAdvance)
-			await this.#control(() => this.#run.client.call("runs.stepMessage", { runId: this.#run.id }));
+		if (this.#run.state.cursorUs === null && this.#run.canAdvance) await this.#stepLive("runs.stepMessage");
 		else await this.#stepRecorded({ kinds: ["messageDelivered"], backwards: false });
 	}
 
@@ -215,8 +221,17 @@ export class TimeController {
 		await this.#control(() => this.#run.client.call("runs.runUntil", { runId: this.#run.id, ...until }));
 	}
 
+	#stepLive(call: "runs.stepEvent" | "runs.stepMessage"): Promise<void> {
+		const sent = this.#control(() => this.#run.client.call(call, { runId: this.#run.id }));
+		this.#run.store.set({ isStepping: true });
+		return sent;
+	}
+
 	#stepRecorded(step: RecordedStep): Promise<void> {
 		this.#playback.stop();
-		return stepRecorded(this.#run, step, (atUs) => this.seek(atUs));
+		return stepRecorded(this.#run, step, (atUs) => {
+			this.seek(atUs);
+			this.#run.store.set({ isStepping: true });
+		});
 	}
 }

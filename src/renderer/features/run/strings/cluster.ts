@@ -87,12 +87,11 @@ export const clusterStrings = {
 		inspect: "Inspect",
 		trace: "Show events",
 		traceMessage: "Show message events",
-		pick: "Select for partition",
-		unpick: "Deselect",
 		pickAll: "Select for partition",
 		isOff: (name: string) => `${name} is off. Switch it on first`,
 		allOff: "all are off",
 		more: "Other command…",
+		rest: "More",
 		menu: (name: string) => `All actions for ${name}`,
 	},
 	groups: {

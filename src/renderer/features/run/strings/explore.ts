@@ -5,7 +5,12 @@ export const exploreStrings = {
 	freePlay: freePlayStrings,
 	explore: {
 		menu: "Menu",
-		export: "Export…",
+		branches: "Branches",
+		aboutLab: "About this lab",
+		thisRun: "This run",
+		appearance: "Appearance",
+		help: "Help",
+		manual: "Manual",
 		showKeys: "Show all keys",
 		showBranches: "Show all branches",
 		closePanel: "Close the panel",

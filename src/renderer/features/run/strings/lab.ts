@@ -38,8 +38,7 @@ export const labStrings = {
 		redone: (line: string) => `Redone: “${line}”.`,
 		forked: "New branch created. The old branch is kept.",
 		forkedWith: (line: string) => `New branch created, old branch kept. Command: “${line}”.`,
-		seed: "Seed",
-		copySeed: "Copy seed",
+		copySeed: (seed: number) => `Copy seed ${seed}`,
 		seedCopied: "Seed copied",
 		changeSeed: "Run with another seed…",
 		branch: branchLabel,
@@ -71,7 +70,6 @@ export const labStrings = {
 		},
 		close: (tab: string) => `Close ${tab}`,
 		topology: "Topology",
-		showTable: "Show as table",
 	},
 	services: {
 		none: "The services of this lab have no views",
@@ -117,7 +115,7 @@ export const labStrings = {
 		nextFault: (text: string) => `Planned next, at ${text}`,
 		runningTo: (time: string) => `Running to ${time}`,
 		stopRunning: "Stop here",
-		runUntil: "Run until…",
+		runUntil: "Run until",
 		run: "Run",
 		until: {
 			time: "a time",

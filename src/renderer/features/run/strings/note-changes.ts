@@ -15,7 +15,6 @@ export const noteChangeStrings = {
 		label: "Notes",
 		none: "No notes yet.",
 		new: "New note",
-		newHere: "Write a note here",
 		newHint: "Pause, and write a note about this time",
 		add: "Add note",
 		placeholder: "What do you see?",

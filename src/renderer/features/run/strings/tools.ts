@@ -1,7 +1,7 @@
 /** UI strings for the tools over the topology. The labels of faults are in their descriptors. */
 import { pluralise } from "../../../../shared/plural.ts";
 
-const targetNouns = { node: "a node", link: "a link", message: "a message" } as const;
+const targetNouns = { node: "a node", link: "a link" } as const;
 type TargetKind = keyof typeof targetNouns;
 
 export const toolStrings = {
@@ -27,7 +27,7 @@ export const toolStrings = {
 	andMore: (first: string, count: number) => `${first}, and ${count} more`,
 	more: "More",
 	moreLabel: "More tools",
-	headings: { node: "Node", disk: "Disk", link: "Link", message: "Message", other: "Other" },
+	allFaults: "Right-click a node, link or message for all its faults.",
 	withChoices: (label: string) => `${label}…`,
 	typeCommand: "Type a command…",
 	hints: {
@@ -39,7 +39,7 @@ export const toolStrings = {
 		repair: { title: "Click what is broken", text: "A node, a group, a link or a partition." },
 		other: (label: string, target: TargetKind) => ({
 			title: `${label.replace(/…$/, "")}: click ${targetNouns[target]}`,
-			text: target === "message" ? "Pause the run first." : "Shift keeps the tool.",
+			text: "Shift keeps the tool.",
 		}),
 		otherInRacks: (label: string) => ({
 			title: `${label.replace(/…$/, "")}: click a machine or a rack`,
@@ -70,9 +70,7 @@ export const toolStrings = {
 		notBroken: (name: string) => `${name} is not broken`,
 		onlyPartitioned: (name: string) => `${name} is not broken. To heal the partition, select its wall`,
 		nothingBroken: "Nothing is broken",
-		noMessages: "No message is in transit",
 		noLinks: "This lab has no links",
-		messageLost: "This message is already lost",
 		ended: "The run has ended",
 		goBack: "The run has ended. Go back in time first",
 		cutOff: {

@@ -40,6 +40,12 @@ export function Timeline({ barPlace, layoutItems, isInLesson = false }: Timeline
 	const lanes = useRunState((state) => state.lanes);
 	const theme = useActiveTheme();
 	const committedCount = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
+	// For the clock, which then shows microseconds.
+	const isCloseUp = diagram?.zoomMode === "closeUp";
+	useEffect(() => {
+		run.store.set({ isCloseUp });
+		return () => run.store.set({ isCloseUp: false });
+	}, [run, isCloseUp]);
 
 	useEffect(() => {
 		const element = canvas.current;

@@ -1,15 +1,15 @@
-/** The buttons that arm a tool, and the menu of all other faults. */
+/** The buttons that arm a tool, and the menu of further tools. */
 
 import { Ellipsis } from "lucide-react";
-import { type ReactElement, useMemo } from "react";
-import { useApp, useRun } from "../../../parts/context.ts";
-import { Menu, MenuColumn, MenuHeading, MenuItem } from "../../../parts/Menu.tsx";
+import type { ReactElement } from "react";
+import { useRun } from "../../../parts/context.ts";
+import { Menu, MenuLine, MenuNote } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
-import { networkActions } from "../actions/menus.ts";
+import { RunMenu } from "../actions/RunMenu.tsx";
+import { moreMenu } from "../actions/run-menus.ts";
 import { barTools, selectTool } from "../state/commands/tool.ts";
-import { type MoreTools, moreTools } from "./more-tools.ts";
 import { useTool } from "./use-tool.ts";
 import "./tools.css";
 
@@ -64,36 +64,11 @@ export function Announcement(): ReactElement {
 }
 
 export function MoreItems(): ReactElement {
-	const app = useApp();
-	const run = useRun();
-	const tools = useMemo(() => moreTools(run.plan), [run]);
-	const section = (name: keyof MoreTools): ReactElement => (
-		<>
-			{tools[name].length > 0 && <MenuHeading>{labels.headings[name]}</MenuHeading>}
-			{tools[name].map((tool) => (
-				<MenuItem key={tool.actionId} label={tool.label} shortcut={tool.key} onSelect={() => run.selection.arm(tool)} />
-			))}
-		</>
-	);
 	return (
 		<>
-			<MenuColumn>{section("node")}</MenuColumn>
-			<MenuColumn>
-				{section("disk")}
-				<MenuHeading>{labels.headings.other}</MenuHeading>
-				{networkActions(run.plan).map(({ id, label, line = "" }) => (
-					<MenuItem key={id} label={label} onSelect={() => void run.command(line)} />
-				))}
-				<MenuItem
-					label={labels.typeCommand}
-					shortcut="/"
-					onSelect={() => app.openDialog({ kind: "palette", line: "" })}
-				/>
-			</MenuColumn>
-			<MenuColumn>
-				{section("link")}
-				{section("message")}
-			</MenuColumn>
+			<RunMenu menu={moreMenu} />
+			<MenuLine />
+			<MenuNote>{labels.allFaults}</MenuNote>
 		</>
 	);
 }

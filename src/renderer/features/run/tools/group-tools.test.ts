@@ -159,7 +159,7 @@ test("a region is crashed with its folded nodes, and its repair leaves other fau
 			.sort(),
 	).toEqual(["names-texas", "texas-1", "texas-2", "texas-3"].map((name) => `${name} is down`));
 	cluster.send(menu.at(-1)!.line!);
-	expect(targetsOf(repairTool, cluster.context(), [])).toContainEqual(texas);
+	expect(targetsOf(repairTool, cluster.context())).toContainEqual(texas);
 	expect(cluster.use(repairTool, texas)).toHaveLength(2);
 	expect(cluster.faults()).toEqual(others);
 	cluster.use(repairTool, texas);
@@ -205,7 +205,7 @@ test.each(labIds)("short menus reach every link of %s", (lab) => {
 	const items = leaves(menus.flat()).filter(({ link }) => link !== undefined);
 	for (const { line, link } of items) expect(parseCommand(line!, plan)).toMatchObject({ kind: "cut", link });
 	expect(new Set(items.map(({ link }) => link))).toEqual(new Set(plan.links.keys()));
-	expect(Math.max(...menus.map(longest))).toBeLessThanOrEqual(15);
+	expect(Math.max(...menus.map(longest))).toBeLessThanOrEqual(9);
 });
 
 test("crashing, repairing and restarting a rack leave its spares off, and its menu can switch them on", () => {

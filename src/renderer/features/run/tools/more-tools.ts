@@ -1,40 +1,30 @@
-/** The tools under "More": every command in the context menus of a healthy cluster that has no button. Pure. */
+/** The tools under "More": the common faults that have no button. The menus of nodes and links have all. Pure. */
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
 import type { Action } from "../actions/actions.ts";
-import { linkActions, messageActions, nodeActions } from "../actions/menus.ts";
-import { type ActionTool, barTools } from "../state/commands/tool.ts";
+import { linkActions, nodeActions } from "../actions/menus.ts";
+import type { ActionTool } from "../state/commands/tool.ts";
 
-export type MoreTools = { readonly [section in "node" | "disk" | "link" | "message"]: readonly ActionTool[] };
+type ToolTarget = ActionTool["target"];
 
-/** The submenu whose items are tools of their own. */
-export const diskMenuId = "diskMenu";
+const actionIds = { node: ["pause", "slowMenu", "isolate"], link: ["hold", "latencyMenu", "lossMenu"] };
 
-/** One node of each type, because a lab can have thousands and their menus differ only by type. */
-function sampleNodes({ nodes }: Plan): readonly number[] {
-	const types = nodes.map(({ role, services, disk }) => [role, disk.drives, services.map(({ service }) => service)]);
-	return [...new Map(types.map((type, node) => [JSON.stringify(type), node])).values()];
+function toTools(target: ToolTarget, actions: readonly Action[]): readonly ActionTool[] {
+	return actionIds[target]
+		.flatMap((wanted) => actions.filter(({ id }) => id === wanted))
+		.map(({ id, label, icon, key, items }) => ({
+			kind: "action",
+			target,
+			actionId: id,
+			label: items === undefined ? label : strings.faultTools.withChoices(label),
+			icon,
+			key: key ?? items?.[0]?.key,
+		}));
 }
 
-function toTools(target: ActionTool["target"], actions: readonly Action[]): readonly ActionTool[] {
-	const tools = new Map<string, ActionTool>();
-	for (const { id, label, icon, key, items, commandKind } of actions) {
-		const isCommand = commandKind !== undefined || items !== undefined;
-		const hasButton = barTools.some((tool) => tool.kind === "action" && tool.actionId === id);
-		if (!isCommand || hasButton || id === diskMenuId) continue;
-		const fullLabel = items === undefined ? label : strings.faultTools.withChoices(label);
-		tools.set(id, { kind: "action", target, actionId: id, label: fullLabel, icon, key: key ?? items?.[0]?.key });
-	}
-	return [...tools.values()];
-}
-
-export function moreTools(plan: Plan): MoreTools {
-	const ofNodes = sampleNodes(plan).flatMap((node) => nodeActions(plan, node, undefined, false));
-	const ofDisks = ofNodes.flatMap(({ id, items = [] }) => (id === diskMenuId ? items : []));
+export function moreTools(plan: Plan): { readonly [target in ToolTarget]: readonly ActionTool[] } {
 	return {
-		node: toTools("node", ofNodes),
-		disk: toTools("node", ofDisks),
+		node: toTools("node", nodeActions(plan, 0, undefined)),
 		link: plan.links.length === 0 ? [] : toTools("link", linkActions(plan, 0, undefined)),
-		message: toTools("message", messageActions(plan, { from: 0, sequence: 0, lostUs: null })),
 	};
 }

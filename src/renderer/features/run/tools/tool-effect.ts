@@ -2,7 +2,6 @@
  * Decides what a tool does to a target, or why it does nothing. The commands come from the context menus and from the
  * list of active faults. Pure.
  */
-import { isLost } from "../../../../drawing/flights.ts";
 import type { ActiveFault, FaultState } from "../../../../shared/health/active-faults.ts";
 import { strings } from "../../../strings.ts";
 import {
@@ -10,6 +9,7 @@ import {
 	type ClusterState,
 	clusterStateOf,
 	cutOffCommand,
+	fitMenu,
 	separated,
 	unknownView,
 } from "../actions/actions.ts";
@@ -27,7 +27,6 @@ import {
 	type FaultTool,
 } from "../state/commands/tool.ts";
 import { isAtEnd, type RunState } from "../state/run-state.ts";
-import { diskMenuId } from "./more-tools.ts";
 
 export interface ToolContext extends ClusterState {
 	readonly hasEnded: boolean;
@@ -86,9 +85,7 @@ function findAction({ actionId }: ActionTool, target: DrawnTarget, state: Cluste
 		target.kind === "node" || target.kind === "group" ? commandsFor(target, state) : menuOf(target, state);
 	// A group's menu has another name for isolating it.
 	const wantedId = target.kind === "group" && actionId === "isolate" ? "partition" : actionId;
-	return actions
-		.flatMap((action) => (action.id === diskMenuId ? (action.items ?? []) : [action]))
-		.find(({ id }) => id === wantedId);
+	return actions.find(({ id }) => id === wantedId);
 }
 
 /** Why an action that the target's menu has replaced by a repair would change nothing; undefined if it would. */
@@ -104,7 +101,6 @@ function redundancyReason(action: Action, target: DrawnTarget, context: ToolCont
 }
 
 function actionEffect(tool: ActionTool, target: DrawnTarget, context: ToolContext): ToolEffect {
-	if (target.kind === "message" && isLost(target.flight)) return refusal(refusals.messageLost);
 	const name = nameInSentence(context, target);
 	// Its icon is a power button.
 	const switchOn = tool === crashTool ? switchOnAction(target, context) : undefined;
@@ -155,7 +151,7 @@ export function effectOf(tool: FaultTool, target: DrawnTarget | null, context: T
 				return refusal(refusals.needsTarget(tool.label, tool.target));
 			if (tool.target === "link" && (target.kind === "links" || target.kind === "node" || target.kind === "group")) {
 				const text = preview.links(targetName(context, target));
-				return { kind: "linkMenu", text, target, listActions: () => linkMenu(tool, target, context) };
+				return { kind: "linkMenu", text, target, listActions: () => fitMenu(linkMenu(tool, target, context)) };
 			}
 			return actionEffect(tool, target, context);
 	}

@@ -1,7 +1,5 @@
 /** The order in which the keyboard steps through the targets of a tool. Pure. */
-import { isLost } from "../../../../drawing/flights.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import type { FlightView } from "../../../state/contract-types.ts";
 import { repairsAt, singleFaults, targetOfFault } from "../actions/repairs.ts";
 import { groupsOf, isSameTarget } from "../actions/targets.ts";
 import type { DrawnTarget, Tool } from "../state/commands/tool.ts";
@@ -15,7 +13,7 @@ function linksInOrder({ links }: Plan): readonly DrawnTarget[] {
 		.map(({ link }) => ({ kind: "link", link }));
 }
 
-export function targetsOf(tool: Tool, context: ToolContext, flights: readonly FlightView[]): readonly DrawnTarget[] {
+export function targetsOf(tool: Tool, context: ToolContext): readonly DrawnTarget[] {
 	const groups = groupsOf(context.plan).map((group): DrawnTarget => ({ kind: "group", group }));
 	if (tool.kind === "repair") {
 		const targets = singleFaults(context).map(targetOfFault);
@@ -25,8 +23,7 @@ export function targetsOf(tool: Tool, context: ToolContext, flights: readonly Fl
 	const nodes = context.plan.nodes.map((_, node): DrawnTarget => ({ kind: "node", node }));
 	if (tool.kind === "clock") return nodes;
 	if (tool.kind !== "action" || tool.target === "node") return [...nodes, ...groups];
-	if (tool.target === "link") return [...linksInOrder(context.plan), ...groups];
-	return flights.filter((flight) => !isLost(flight)).map((flight) => ({ kind: "message", flight }));
+	return [...linksInOrder(context.plan), ...groups];
 }
 
 export interface TargetStep {

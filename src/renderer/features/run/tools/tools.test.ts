@@ -1,10 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { commandExamples } from "../../../../../test/support/kernel/command-examples.ts";
 import { startProbedRun } from "../../../../../test/support/kernel/fault-probe.ts";
-import { commandKinds, descriptors, repairKindOf } from "../../../../shared/command/command.ts";
+import { descriptors } from "../../../../shared/command/command.ts";
 import { Projection } from "../../../../shared/projection/projection.ts";
-import type { FlightView } from "../../../state/contract-types.ts";
-import { flattenActions } from "../actions/actions.ts";
 import { singleFaults } from "../actions/repairs.ts";
 import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
@@ -31,7 +29,6 @@ const link = (from: string, to: string): DrawnTarget => ({
 	link: plan.links.findIndex(({ a, b }) => a === indexOf(from) && b === indexOf(to)),
 });
 const wall: DrawnTarget = { kind: "wall" };
-const flight = { from: 0, to: 1, sequence: 7, copy: 0, lostUs: null } as FlightView;
 const others = Object.values(moreTools(plan)).flat();
 const other = (label: string): ActionTool => others.find((tool) => tool.label === label) as ActionTool;
 
@@ -61,12 +58,11 @@ describe("a fault tool", () => {
 		[crashTool, node("a"), ["crash a"], "a is already down"],
 		[cutTool, link("a", "b"), ["cut a b"], "The link between a and b is cut already"],
 		[other("Pause"), node("a"), ["crash a"], "a is down. Only a running node can be paused"],
-		[other("Fill disk"), node("a"), ["fill disk a"], "a has a full disk already"],
+		[other("Pause"), node("a"), ["pause a"], "a is paused. Only a running node can be paused"],
 		[crashTool, link("a", "b"), [], "“Crash” needs a node"],
 		[crashTool, wall, [], "“Crash” needs a node"],
 		[cutTool, null, [], "“Cut” needs a link"],
 		[partitionTool, null, [], "“Partition” needs a node"],
-		[other("Drop message"), { kind: "message", flight: { ...flight, lostUs: 1 } }, [], "This message is already lost"],
 	] as const)("says why it does nothing (%#)", (tool, target, lines, text) => {
 		expect(effectOf(tool, target, stateAfter(...lines))).toEqual({ kind: "refusal", text });
 	});
@@ -84,7 +80,7 @@ describe("the repair tool", () => {
 
 	test.each(lastingLines)("finds and ends %s", (line) => {
 		const broken = stateAfter(line);
-		const targets = targetsOf(repairTool, broken, []);
+		const targets = targetsOf(repairTool, broken);
 		expect(targets).toHaveLength(1);
 		const repaired = stateAfter(line, ...linesOf(effectOf(repairTool, targets[0] ?? null, broken)));
 		// A restarted node is still starting.
@@ -122,25 +118,22 @@ describe("the repair tool", () => {
 	});
 });
 
-test("More has a working tool for every fault that has a menu item and no button", () => {
-	const webPlan = { ...plan, names: [...plan.names, "http.request"] };
-	const targets = { node: node("a"), link: link("a", "b"), message: { kind: "message", flight } } as const;
-	const actions = Object.values(moreTools(webPlan))
-		.flat()
-		.map((tool) => {
-			const effect = effectOf(tool, targets[tool.target], { ...healthy, plan: webPlan });
-			if (effect.kind !== "action") throw new Error(`${tool.label}: ${effect.text}`);
-			return effect.action;
-		});
-	const offered = new Set(flattenActions(actions).map(({ commandKind }) => commandKind));
-	const repairs = new Set(commandKinds.map(repairKindOf));
-	const missing = commandKinds.filter((kind) => descriptors[kind].menu && !repairs.has(kind) && !offered.has(kind));
-	expect(missing).toEqual(["crash", "healAll", "clockStep", "clockDrift"]);
+test.each([
+	["Pause", "pause a"],
+	["Slow down…", "slow a 4x"],
+	["Isolate node", expect.stringMatching(/^partition \{a\} /)],
+	["Hold messages", expect.stringMatching(/^(hold|clog) a b$/)],
+	["Latency…", "set link a b floorUs 100ms"],
+	["Loss…", "set link a b lossRatio 0.1"],
+])("the tool %s under More leads to its command", (label, line) => {
+	const tool = other(label);
+	const effect = effectOf(tool, tool.target === "node" ? node("a") : link("a", "b"), healthy);
+	expect(effect.kind === "action" && (effect.action.items?.[0] ?? effect.action).line).toEqual(line);
 });
 
 describe("stepping by keyboard", () => {
 	test.each([1, -1] as const)("reaches every link once in direction %i, and wraps around", (step) => {
-		const targets = targetsOf(cutTool, healthy, []);
+		const targets = targetsOf(cutTool, healthy);
 		const visited: DrawnTarget[] = [];
 		for (let count = 0; count <= plan.links.length; count++)
 			visited.push(stepTarget(targets, { from: visited.at(-1) ?? null, step }, plan) as DrawnTarget);
@@ -149,13 +142,11 @@ describe("stepping by keyboard", () => {
 	});
 
 	test("begins at a link of the selected node", () => {
-		const first = stepTarget(targetsOf(cutTool, healthy, []), { from: node("d"), step: 0 }, plan) as DrawnTarget;
+		const first = stepTarget(targetsOf(cutTool, healthy), { from: node("d"), step: 0 }, plan) as DrawnTarget;
 		expect(targetName(healthy, first).split(" — ")).toContain("d");
 	});
 
-	test("skips lost messages, and finds nothing to repair in a healthy cluster", () => {
-		const flights = [{ ...flight, sequence: 6, lostUs: 1 }, flight];
-		expect(targetsOf(other("Drop message"), healthy, flights)).toEqual([{ kind: "message", flight }]);
-		expect(stepTarget(targetsOf(repairTool, healthy, []), { from: null, step: 1 }, plan)).toBeUndefined();
+	test("finds nothing to repair in a healthy cluster", () => {
+		expect(stepTarget(targetsOf(repairTool, healthy), { from: null, step: 1 }, plan)).toBeUndefined();
 	});
 });

@@ -1,10 +1,13 @@
-/** The menu in the corner of the topology: the legend, the wiring, zoom and arrangement. */
+/** The View of Cluster: the legend, the wiring, the table, zoom and arrangement. Without a tab row, it is in the corner. */
 import { Scan } from "lucide-react";
-import { type ReactElement, type ReactNode, useState } from "react";
+import { type ReactElement, use, useState } from "react";
 import { toggleExpanded } from "../../../../drawing/topology/topology-model.ts";
 import { findUnusedNodes } from "../../../../drawing/topology/unused-nodes.ts";
-import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
+import { useApp, useRunState } from "../../../parts/context.ts";
+import { Menu, MenuEntries, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
+import { actionEntry } from "../actions/run-menus.ts";
+import { TabRowEnd, TabRowMenu } from "../frame/TabRowMenu.tsx";
 import { zoomStepRatio } from "./keyboard-input.ts";
 import { Legend } from "./Legend.tsx";
 import type { Overlay } from "./scene.ts";
@@ -23,27 +26,45 @@ export function ViewMenu({ view, overlay }: ViewMenuProps): ReactElement {
 		setHasLegend(false);
 		view.container.focus();
 	};
+	const isInTabRow = use(TabRowEnd) !== undefined;
+	const items = <DrawingItems view={view} overlay={overlay} hasLegend={hasLegend} setHasLegend={setHasLegend} />;
 	return (
 		<>
 			{hasLegend && <Legend legend={overlay.legend} showsWiring={overlay.showsWiring} onClose={closeLegend} />}
-			<ViewButton>
-				<DrawingItems view={view} overlay={overlay} hasLegend={hasLegend} setHasLegend={setHasLegend} />
-			</ViewButton>
+			{isInTabRow ? (
+				<TabRowMenu>
+					<Menu button={labels.view}>{items}</Menu>
+				</TabRowMenu>
+			) : (
+				<Menu button={cornerButton} label={labels.view} className="button quiet topology-view-button" side="top">
+					{items}
+				</Menu>
+			)}
 		</>
 	);
 }
 
-export function ViewButton({ children }: { readonly children: ReactNode }): ReactElement {
-	const button = (
-		<>
-			<Scan size={17} aria-hidden="true" /> <span>{labels.view}</span>
-		</>
-	);
+const cornerButton = (
+	<>
+		<Scan size={17} aria-hidden="true" /> <span>{labels.view}</span>
+	</>
+);
+
+/** Takes the place of the drawing's menu while Cluster is a table. */
+export function TableViewMenu(): ReactElement {
 	return (
-		<Menu button={button} label={labels.view} className="button quiet topology-view-button" side="top">
-			{children}
-		</Menu>
+		<TabRowMenu>
+			<Menu button={labels.view}>
+				<TableItem />
+			</Menu>
+		</TabRowMenu>
 	);
+}
+
+function TableItem(): ReactElement {
+	const isOn = useRunState((state) => state.isTableShown);
+	const entries = actionEntry(useApp(), "showNodes").map((entry) => ({ ...entry, isOn }));
+	return <MenuEntries entries={[entries]} />;
 }
 
 interface DrawingItemsProps extends ViewMenuProps {
@@ -74,6 +95,7 @@ export function DrawingItems({
 					onSelect={() => graph.expand(toggleExpanded(graph.view.expanded, unusedNodes))}
 				/>
 			)}
+			<TableItem />
 			<MenuLine />
 			<MenuItem label={labels.zoomIn} shortcut="+" onSelect={() => graph.zoomBy(zoomStepRatio)} />
 			<MenuItem label={labels.zoomOut} shortcut="-" onSelect={() => graph.zoomBy(1 / zoomStepRatio)} />

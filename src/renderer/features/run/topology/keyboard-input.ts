@@ -65,15 +65,15 @@ function isDrawn({ run, graph }: TopologyView, target: DrawnTarget): boolean {
 export function stepAim(view: TopologyView, step: TargetStep["step"]): void {
 	const { app, run } = view;
 	const { tool } = run.selection;
-	const targets = targetsOf(tool, toolContextOf(run.state), run.state.shown?.flights ?? []);
+	const targets = targetsOf(tool, toolContextOf(run.state));
 	const drawn = targets.filter((target) => isDrawn(view, target));
 	const target = stepTarget(drawn, { from: currentAim(view) ?? selectedTarget(view), step }, run.plan);
 	if (target !== undefined) {
 		moveTo(view, target);
 		return;
 	}
-	const { nothingBroken, noLinks, noMessages } = strings.faultTools.refusals;
-	const reason = tool.kind !== "action" ? nothingBroken : tool.target === "link" ? noLinks : noMessages;
+	const { nothingBroken, noLinks } = strings.faultTools.refusals;
+	const reason = tool.kind === "action" ? noLinks : nothingBroken;
 	app.showRejection(sentence(reason), toScreen(view, undefined));
 }
 

@@ -101,7 +101,7 @@ export class MessageLayer {
 		// The workbench's drawing has the programs' states in that room.
 		const isAnnotated = !this.#isQuiet && isSlowMotion(state) && state.run.isScratch !== true;
 		const inputs = [flights, state.selection, state.causality, movingUs, version, palette, scene, timers, isAnnotated];
-		if (!this.#inputs.hasChanged(...inputs, this.#isQuiet, this.#showsAll)) return;
+		if (!this.#inputs.hasChanged(...inputs, this.#isQuiet)) return;
 		const context = prepareCanvas(this.#canvas, size);
 		if (context === null) return;
 		const sizePx = this.#symbolPx;
@@ -143,13 +143,6 @@ export class MessageLayer {
 		return this.#run.story.store.get().open !== null;
 	}
 
-	/** Racks show their messages only while a tool needs one. */
-	get #showsAll(): boolean {
-		if (this.#graph.layout.flowView?.racks === undefined) return false;
-		const { tool } = this.#run.selection;
-		return tool.kind === "action" && tool.target === "message";
-	}
-
 	get #symbolPx(): number {
 		const zoomedPx = Math.round(messageSizePx(this.#graph.layout.style) * this.#graph.core.zoom());
 		return Math.max(symbolPxMin, Math.min(symbolPxMax, zoomedPx));
@@ -186,7 +179,7 @@ export class MessageLayer {
 			...(isPlaying(state)
 				? { busyLanes: this.#busyLanes }
 				: { clearance: { numbers: this.numberBoxes(), sizePx: sizePx / this.#graph.core.zoom() } }),
-			isWanted: (flight) => this.#showsAll || isSelected(flight, state),
+			isWanted: (flight) => isSelected(flight, state),
 			timeOf: (flight) => (isAnimated(flight, state) ? atUs : snapshotUs),
 		});
 		return marks.flatMap(({ flight, style, at: point }) => {

@@ -30,7 +30,7 @@ function hitOf(view: TopologyView, event: EventObject): Hit | Target | undefined
 	);
 	// Moving messages would take the clicks that are meant for a busy link.
 	const isCovered = hit?.kind === "node" || (hit?.kind === "link" && isPlaying(run.state));
-	const seesMessages = wanted === "message" || (tool.kind === "select" && !isCovered);
+	const seesMessages = tool.kind === "select" && !isCovered;
 	const message = seesMessages ? scene.messages.messageAt(event.renderedPosition) : undefined;
 	return message === undefined ? hit : { kind: "message", flight: message.flight };
 }

@@ -5,7 +5,8 @@
 import { Play } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
 import type { CallReply } from "../../../../../application/contract/calls.ts";
-import { useApp, useRun } from "../../../../parts/context.ts";
+import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
+import { focusWorkplace } from "../../../../parts/focus.ts";
 import { Markdown } from "../../../../parts/Markdown.tsx";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";
@@ -36,6 +37,7 @@ export function Guide(): ReactElement | null {
 		<Scroll label={labels.label}>
 			<div className="panel-body guide">
 				{describeReply.guideFrom === "program" && <p className="soft">{strings.ownLabs.fallbackGuide}</p>}
+				<SuggestionButton />
 				<Incident {...describeReply.lab} />
 				{describeReply.guide === "" ? (
 					<LabIntro lab={describeReply.lab} />
@@ -44,6 +46,25 @@ export function Guide(): ReactElement | null {
 				)}
 			</div>
 		</Scroll>
+	);
+}
+
+/** Brings back "Try this" after the user has closed it. */
+function SuggestionButton(): ReactElement | null {
+	const { plan, panels } = useRun();
+	const isDismissed = useRunState((state) => state.isExperimentDismissed);
+	if (!isDismissed || plan.freePlay === undefined) return null;
+	const show = (): void => {
+		focusWorkplace();
+		panels.setExperimentDismissed(false);
+		panels.showTab("cluster");
+	};
+	return (
+		<p>
+			<button type="button" className="button" onClick={show}>
+				{strings.freePlay.showSuggestion}
+			</button>
+		</p>
 	);
 }
 

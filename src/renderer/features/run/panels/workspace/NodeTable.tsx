@@ -24,7 +24,7 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 	const hasMessages = useRunState(areMessagesKnown);
 	const period = useRunState((state) => ratePeriodText(state.listed?.view.virtualUs ?? 0));
 	const columns = [
-		{ title: strings.actions.pick, isHidden: true },
+		{ title: strings.actions.pickAll, isHidden: true },
 		{ title: labels.node },
 		{ title: labels.state },
 		{ title: labels.load },

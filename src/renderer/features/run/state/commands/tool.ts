@@ -13,7 +13,7 @@ export const isSelectable = (target: DrawnTarget): target is Target | LinksTarge
 	target.kind !== "group" && target.kind !== "wall";
 
 /** Tools and the actions of menus share their icons. */
-export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair";
+export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair" | "rest";
 
 interface ToolLook {
 	readonly label: string;
@@ -23,7 +23,7 @@ interface ToolLook {
 /** Performs one action of its target's context menu. */
 export interface ActionTool extends ToolLook {
 	readonly kind: "action";
-	readonly target: Target["kind"];
+	readonly target: "node" | "link";
 	readonly actionId: string;
 	/** The key that does the same to the selection. */
 	readonly key?: string | undefined;
@@ -59,10 +59,9 @@ export const repairTool: FaultTool = { kind: "repair", label: labels.repair, ico
 export const barTools: readonly Tool[] = [selectTool, crashTool, cutTool, partitionTool, clockTool, repairTool];
 
 /** A tool for links lists those of the other targets in a menu. */
-const acceptedKinds: { readonly [kind in Target["kind"]]: readonly DrawnTarget["kind"][] } = {
+const acceptedKinds: { readonly [kind in ActionTool["target"]]: readonly DrawnTarget["kind"][] } = {
 	node: ["node", "group"],
 	link: ["link", "links", "node", "group"],
-	message: ["message"],
 };
 
 export function acceptsTarget(tool: Tool, { kind }: DrawnTarget): boolean {
