@@ -30,7 +30,7 @@ function proxyTo(target: string): Record<string, ProxyOptions> {
 			});
 		},
 	};
-	return { "^/lab$": socket, "^/(\\?token=|files/)": { target, changeOrigin: true } };
+	return { "^/lab(\\?|$)": socket, "^/(\\?token=|files/)": { target, changeOrigin: true } };
 }
 
 export async function startDevServer(proxy: Record<string, ProxyOptions> = {}): Promise<DevServer> {

@@ -5,6 +5,7 @@ import { lazy, type ReactElement, Suspense, useEffect } from "react";
 import type { AppController } from "./app/app-controller.ts";
 import { AssignmentScreen } from "./features/assignments/AssignmentScreen.tsx";
 import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostScreen.tsx";
+import { ConnectionStatus } from "./features/connection-lost/ConnectionStatus.tsx";
 import { CourseScreen } from "./features/course/CourseScreen.tsx";
 import { Courses } from "./features/course/Courses.tsx";
 import { KeyboardShortcuts } from "./features/help/KeyboardShortcuts.tsx";
@@ -61,7 +62,9 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 	const connection = useStore(app.store, (state) => state.connection);
 	useEffect(() => {
 		if (connection === "lost") return;
-		const onKey = (event: KeyboardEvent): void => onWindowKey(app, event);
+		const onKey = (event: KeyboardEvent): void => {
+			if (app.state.reachability !== "unreachable") onWindowKey(app, event);
+		};
 		window.addEventListener("keydown", onKey);
 		return () => window.removeEventListener("keydown", onKey);
 	}, [app, connection]);
@@ -79,6 +82,7 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 			<OpeningIndicator />
 			<InlineNotice />
 			<DropZone />
+			<ConnectionStatus />
 		</AppContext>
 	);
 	return app.platform === null ? content : <UntilFinished platform={app.platform}>{content}</UntilFinished>;

@@ -5,7 +5,11 @@
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { type CallName, type CallReply, type CallRequest, calls, contractVersion } from "./calls.ts";
 import { describeZodError, type LabFrame, readLabFrame, type Welcome, writeFrame } from "./frames.ts";
+import { windowFrameBytesMax } from "./limits.ts";
 import { type Push, type PushName, pushes } from "./pushes.ts";
+
+/** While the lab service is not `connected`, calls wait. `unreachable`: several attempts to reconnect have failed. */
+export type Reachability = "connected" | "reconnecting" | "unreachable";
 
 /** Transport between window and lab service. Frames arrive complete and in order. */
 export interface ByteTransport {
@@ -13,6 +17,8 @@ export interface ByteTransport {
 	onFrame(listener: (frame: Uint8Array) => void): void;
 	/** The listener is called once, when the connection has closed. */
 	onClose(listener: (reason: string) => void): void;
+	/** Only for a transport that can be interrupted. Replaces an earlier listener. */
+	onReachability?(listener: (reachability: Reachability) => void): void;
 	close(): void;
 }
 
@@ -81,12 +87,16 @@ export class LabClient {
 		const parsed = calls[name].request.safeParse(request);
 		if (!parsed.success) throw new QuorateError("request-invalid", `${name}: ${describeZodError(parsed.error)}`);
 		const id = ++this.#lastCallId;
+		const frame = writeFrame({ kind: "call", id, call: name, request });
+		// The host would end the connection.
+		if (frame.length > windowFrameBytesMax)
+			throw new QuorateError("request-invalid", "This is too large for Quorate", { advice: "Make it smaller." });
 		const onAbort = (): void => this.#cancel(id);
 		signal?.addEventListener("abort", onAbort);
 		try {
 			return await new Promise((resolve, reject) => {
 				this.#pending.set(id, { call: name, resolve: resolve as PendingCall["resolve"], reject });
-				this.#transport.send(writeFrame({ kind: "call", id, call: name, request }));
+				this.#transport.send(frame);
 			});
 		} finally {
 			signal?.removeEventListener("abort", onAbort);
@@ -106,6 +116,11 @@ export class LabClient {
 		if (this.#closeError !== null) listener(this.#closeError);
 		else this.#closeListeners.add(listener);
 		return () => this.#closeListeners.delete(listener);
+	}
+
+	/** Replaces an earlier listener. */
+	onReachability(listener: (reachability: Reachability) => void): void {
+		this.#transport.onReachability?.(listener);
 	}
 
 	close(): void {

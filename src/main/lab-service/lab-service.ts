@@ -148,7 +148,8 @@ export class LabService {
 			executor: executor === undefined ? {} : { name: executor },
 			errors: this.errors,
 			nowMs: () => Date.now(),
-			isWatched: (run) => this.#connections.isWatched(run),
+			isWatched: (run) => this.#connections.isSeen(run),
+			isWaitingForWindow: (run) => this.#connections.isWatched(run) && !this.#connections.isSeen(run),
 			listener: pushRunChanges(this.#connections, this.#space, this.library),
 		});
 		this.#causes = new CauseFinder(this.#runs, this.#reader);
@@ -252,11 +253,11 @@ export class LabService {
 			this.library.requireVisible(session, caller.owner);
 	}
 
-	/** Runs continue after their window disconnects, except for its scratch runs. */
+	/** Stops the window's scratch runs. For its other runs, see `Runs.onWindowGone`. */
 	disconnect(connection: Connection): void {
 		connection.end();
 		this.#connections.all.delete(connection);
-		for (const run of connection.watched) this.#runs.onUnwatched(run);
+		for (const run of connection.watched) this.#runs.onWindowGone(run);
 		for (const [run, owner] of this.#connections.scratchOwners)
 			if (owner === connection) this.#runs.stop(run).catch(this.errors.logUnexpected);
 		this.files.abortAllOf(connection).catch(this.errors.logUnexpected);

@@ -397,6 +397,7 @@ export class AppController implements AppHost {
 	#listen(): void {
 		const { client } = this;
 		client.onClose((error) => this.store.set({ connection: "lost", disconnectReason: error.message }));
+		client.onReachability((reachability) => this.store.set({ reachability }));
 		const findController = (runId: string): RunController | undefined =>
 			[this.state.current, this.state.beside?.other].find((controller) => controller?.id === runId) ?? undefined;
 		client.on("status", (status) => findController(status.run.id)?.onStatus(status));

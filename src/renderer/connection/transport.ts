@@ -4,7 +4,7 @@
  */
 import type { ByteTransport } from "../../application/contract/client.ts";
 import type { PlatformLaunch } from "../../application/platform/scorm.ts";
-import { strings } from "../strings.ts";
+import { SocketTransport } from "./socket-transport.ts";
 
 /** The API that the preload script or the page's loader exposes. */
 interface DesktopBridge {
@@ -46,48 +46,10 @@ function bridgeTransport(bridge: DesktopBridge): ByteTransport {
 	};
 }
 
-/** A cookie authenticates the socket; the URL holds no secret. */
-function socketUrl(): string {
+function socketUrl(): URL {
 	const url = new URL("/lab", window.location.href);
 	url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
-	return url.href;
-}
-
-/** Queues frames until the socket is open. */
-class SocketTransport implements ByteTransport {
-	readonly #socket: WebSocket;
-	readonly #queue: Uint8Array[] = [];
-
-	constructor(url: string) {
-		this.#socket = new WebSocket(url);
-		this.#socket.binaryType = "arraybuffer";
-		this.#socket.addEventListener("open", () => {
-			for (const frame of this.#queue.splice(0)) this.#socket.send(frame as Uint8Array<ArrayBuffer>);
-		});
-	}
-
-	send(frame: Uint8Array): void {
-		if (this.#socket.readyState === WebSocket.OPEN) this.#socket.send(frame as Uint8Array<ArrayBuffer>);
-		else if (this.#socket.readyState === WebSocket.CONNECTING) this.#queue.push(frame);
-	}
-
-	onFrame(listener: (frame: Uint8Array) => void): void {
-		this.#socket.addEventListener("message", ({ data }) => {
-			if (data instanceof ArrayBuffer) listener(new Uint8Array(data));
-		});
-	}
-
-	onClose(listener: (reason: string) => void): void {
-		this.#socket.addEventListener(
-			"close",
-			({ reason }) => listener(reason === "" ? strings.app.connectionEnded : reason),
-			{ once: true },
-		);
-	}
-
-	close(): void {
-		this.#socket.close();
-	}
+	return url;
 }
 
 export function connectToLab(): ByteTransport {

@@ -1,5 +1,6 @@
 /** Top-level state of the window and its initial value. Pure. */
 
+import type { Reachability } from "../../application/contract/client.ts";
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import type { Capability } from "../../application/contract/capabilities.ts";
@@ -75,6 +76,8 @@ export interface InlineRejection {
 export interface AppState {
 	readonly connection: "connecting" | "open" | "lost";
 	readonly disconnectReason: string;
+	/** Of an open connection. */
+	readonly reachability: Reachability;
 	/** The host has a native file picker. */
 	readonly hasOpenDialog: boolean;
 	/** The teacher's tools are turned off on this computer. */
@@ -130,6 +133,7 @@ export function initialAppState(theme: Theme): AppState {
 	return {
 		connection: "connecting",
 		disconnectReason: "",
+		reachability: "connected",
 		hasOpenDialog: false,
 		areAnswersOff: false,
 		lacks: [],

@@ -10,6 +10,7 @@ export const windowStrings = {
 			`Quorate could not read ${names.slice(0, 5).join(", ")}${names.length > 5 ? ` and ${names.length - 5} more` : ""}.`,
 		unreadableAdvice: "A file may be open in another program, or you may have no permission to read it.",
 		connectionEnded: "The connection to Quorate has ended",
+		connectionExpired: "Quorate is still running, but this page was disconnected for too long. Reload it to continue.",
 		reload: "Reload",
 		reopenAssignment: "Open the file of the assignment again to continue. Your answers are saved.",
 		dismiss: "Dismiss",

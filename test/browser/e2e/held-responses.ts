@@ -22,7 +22,8 @@ export async function interceptResponses(page: Page, calls?: readonly string[]):
 			else serverSocket.send(frame);
 		});
 		serverSocket.onMessage((frame) => {
-			if (isHolding && calls === undefined) deliveries.push(() => pageSocket.send(frame));
+			// Text is the transport's heartbeat.
+			if (isHolding && calls === undefined && typeof frame !== "string") deliveries.push(() => pageSocket.send(frame));
 			else pageSocket.send(frame);
 		});
 	});

@@ -74,6 +74,7 @@ export class Connection {
 	readonly #dependencies: ConnectionDependencies;
 	#isGreeted = false;
 	#isClosed = false;
+	#isAway = false;
 	/** Calls in flight, with their ids. */
 	readonly #pendingCalls = new Map<AbortController, number>();
 	#tokens = framesBurst;
@@ -100,6 +101,17 @@ export class Connection {
 
 	get isGreeted(): boolean {
 		return this.#isGreeted;
+	}
+
+	/** The window cannot be reached, but may come back. */
+	get isAway(): boolean {
+		return this.#isAway;
+	}
+
+	setAway(isAway: boolean): void {
+		if (isAway === this.#isAway) return;
+		this.#isAway = isAway;
+		this.#sendStatusesWhenDrained();
 	}
 
 	get pendingCallCount(): number {
@@ -176,6 +188,7 @@ export class Connection {
 
 	#sendStatusesWhenDrained(): void {
 		clearTimeout(this.#backlogTimer);
+		if (this.#isAway) return;
 		if (this.#dependencies.port.backlogBytes() <= statusBacklogBytes) this.#sendHeldStatuses();
 		else this.#backlogTimer = setTimeout(() => this.#sendStatusesWhenDrained(), backlogPollMs).unref();
 	}

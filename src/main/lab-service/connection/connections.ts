@@ -12,6 +12,12 @@ export class Connections {
 		return false;
 	}
 
+	/** Like `isWatched`, without the windows that are away. */
+	isSeen(runId: string): boolean {
+		for (const connection of this.all) if (connection.watches(runId) && !connection.isAway) return true;
+		return false;
+	}
+
 	pushToWatchers<Name extends PushName>(runId: string, push: Name, content: Push<Name>): void {
 		for (const connection of this.all) if (connection.watches(runId)) connection.push(push, content);
 	}

@@ -33,5 +33,7 @@ export interface RunsDependencies {
 	readonly listener: RunsListener;
 	readonly errors: ErrorLog;
 	isWatched(runId: string): boolean;
+	/** The only windows that show the run have lost their connection, and may come back. */
+	isWaitingForWindow(runId: string): boolean;
 	nowMs(): number;
 }

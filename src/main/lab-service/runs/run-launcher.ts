@@ -149,7 +149,9 @@ export class RunLauncher {
 	}
 
 	#cpuShare({ id: runId }: RunEntry): number {
-		const { isWatched } = this.#dependencies;
+		const { isWatched, isWaitingForWindow } = this.#dependencies;
+		// Unlike a pause, this keeps the run's goal and breakpoint.
+		if (isWaitingForWindow(runId)) return 0;
 		const unwatched = this.#registry.all.filter(
 			(entry) => entry.live?.mode === "running" && !isWatched(entry.id),
 		).length;

@@ -6,6 +6,7 @@
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import type { NoteChange } from "../../../application/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { isEndless } from "../../../shared/plan/free-play.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import { selectTimer, timerNamesOf } from "../../run/shown-timers.ts";
@@ -30,6 +31,9 @@ import {
 	startWhatIf,
 } from "./run-starts.ts";
 import { ScratchRuns } from "./scratch-runs.ts";
+
+/** A page that is reloaded watches its run again within this time. */
+export const reloadDurationMs = 10_000;
 
 export class Runs {
 	readonly attachments: RunAttachments;
@@ -319,5 +323,16 @@ export class Runs {
 	/** A window stopped watching the run. */
 	onUnwatched(runId: string): void {
 		this.#registry.limit.touch(runId);
+	}
+
+	/** A window that showed the run was closed. A scenario runs to its end, but free play has none, so it pauses. */
+	onWindowGone(runId: string): void {
+		this.onUnwatched(runId);
+		setTimeout(() => {
+			const live = this.all.find(({ id }) => id === runId)?.live;
+			const { isWatched, isWaitingForWindow } = this.#dependencies;
+			if (live?.mode !== "running" || isWatched(runId) || isWaitingForWindow(runId)) return;
+			if (isEndless(live.task)) live.control.pause();
+		}, reloadDurationMs).unref();
 	}
 }

@@ -10,18 +10,29 @@ import type { AppController } from "../../app/app-controller.ts";
 import { Logo } from "../../parts/Logo.tsx";
 import type { UnsavedItem } from "../../state/unsaved-work.ts";
 import { strings } from "../../strings.ts";
-import { listUnsavedWork } from "./unsaved-work.ts";
+import { listUnconfirmedCommands, listUnsavedWork } from "./unsaved-work.ts";
 import "./connection-lost.css";
 
 const labels = strings.unsavedWork;
 
 export function ConnectionLostScreen({ app }: { readonly app: AppController }): ReactElement {
-	const [items] = useState(() => listUnsavedWork(app));
 	return (
-		<main className={items.length === 0 ? "splash" : "splash has-unsaved"}>
-			{items.length === 0 && <Logo />}
+		<main className="splash">
+			<Logo />
 			<h1>{strings.app.connectionLost}</h1>
 			<p>{app.state.disconnectReason}</p>
+			<UnsavedWork app={app} />
+			<button type="button" className="button" onClick={() => window.location.reload()}>
+				{strings.app.reload}
+			</button>
+		</main>
+	);
+}
+
+export function UnsavedWork({ app }: { readonly app: AppController }): ReactElement {
+	const [items] = useState(() => [...listUnsavedWork(app), ...listUnconfirmedCommands(app)]);
+	return (
+		<>
 			<div role="alert">
 				{items.length > 0 && <h2 className="tone-bad">{labels.some}</h2>}
 				<p>{items.length === 0 ? labels.none : labels.advice}</p>
@@ -30,16 +41,13 @@ export function ConnectionLostScreen({ app }: { readonly app: AppController }): 
 				// biome-ignore lint/suspicious/noArrayIndexKey: the list never changes
 				<Item key={index} {...item} />
 			))}
-			<button type="button" className="button" onClick={() => window.location.reload()}>
-				{strings.app.reload}
-			</button>
-		</main>
+		</>
 	);
 }
 
 function download(text: string, path: string): void {
 	const link = document.createElement("a");
-	// Not revoked: the browser may read it long after the click, and the page has no other use left.
+	// Not revoked: the browser may read it long after the click.
 	link.href = URL.createObjectURL(new Blob([encodeSource(text, path).slice()], { type: "application/octet-stream" }));
 	link.download = path.split("/").at(-1) ?? "";
 	link.click();

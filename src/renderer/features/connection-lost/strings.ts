@@ -1,12 +1,20 @@
-/** UI strings for the input that is not saved when the connection is lost. */
+/** UI strings for an interrupted connection, and for the input that is not saved when it is lost. */
 import { modifierNames } from "../../strings/key-names.ts";
 
 export const unsavedWorkStrings = {
+	reconnection: {
+		trying: "Reconnecting to Quorate…",
+		unreachable:
+			"Quorate has ended, or the network is down. This page keeps trying, and continues by itself when the network is back.",
+		notSaving: "Quorate cannot be reached, so your changes are not being saved.",
+		details: "Show details",
+	},
 	unsavedWork: {
-		none: "Your runs are saved. So are your code, answers, notes, marks and lab drafts. Restart Quorate to continue.",
+		none: "Your runs are saved. So are your code, answers, notes, marks and lab drafts. If Quorate has ended, start it again.",
 		some: "These last changes are not saved",
 		advice:
-			"Your runs and earlier changes are saved. Keep this page open, restart Quorate, and enter these changes again.",
+			"Your runs and earlier changes are saved. If Quorate has ended, keep this page open, start Quorate again, and enter these changes there.",
+		commands: "commands that may not have arrived",
 		item: (place: string, name: string) => `${place}: ${name}`,
 		answer: (step: string) => `your answer in “${step}”`,
 		otherActions: "your last selections or steps",

@@ -9,6 +9,13 @@ export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 	...app.teaching.corrections.listUnsaved(),
 ];
 
+export function listUnconfirmedCommands(app: AppController): readonly UnsavedItem[] {
+	const run = app.state.current ?? app.state.workbenchRun;
+	const lines = run?.commands.unconfirmedLines ?? [];
+	if (run === null || lines.length === 0) return [];
+	return [{ place: run.plan.title, name: strings.unsavedWork.commands, text: lines.join("\n") }];
+}
+
 function nameUnsavedWork(app: AppController): readonly string[] {
 	const labels = strings.unsavedWork;
 	const { progress } = app.teaching.seedTests.store.get();

@@ -71,6 +71,7 @@ export class RunCommands {
 	readonly announcement = new Store({ text: "", count: 0 });
 	readonly #dependencies: RunCommandsDependencies;
 	readonly #deferred: DeferredCommands;
+	readonly #unconfirmed = new Set<Lines>();
 	#isClosed = false;
 
 	constructor(dependencies: RunCommandsDependencies) {
@@ -82,6 +83,11 @@ export class RunCommands {
 	close(): void {
 		this.#isClosed = true;
 		this.#deferred.flush();
+	}
+
+	/** The commands that wait for their turn or for the lab service's reply. */
+	get unconfirmedLines(): Lines {
+		return [...this.#unconfirmed].flat();
 	}
 
 	get #state(): RunState {
@@ -149,7 +155,9 @@ export class RunCommands {
 		}
 		// While the run is being replaced, the user cannot see that the first click has worked.
 		const doubleClickKey = !isClick || commandDestination(this.#state) === "present" ? undefined : lines.join("\n");
-		return (await inTurn((commands) => commands.#submit(lines, { willPlay: !isClick }), doubleClickKey)) ?? notAccepted;
+		this.#unconfirmed.add(lines);
+		const result = inTurn((commands) => commands.#submit(lines, { willPlay: !isClick }), doubleClickKey);
+		return (await result.finally(() => this.#unconfirmed.delete(lines))) ?? notAccepted;
 	}
 
 	async #submit(lines: Lines, { willPlay }: { readonly willPlay: boolean }): Promise<CommandResult> {
