@@ -103,6 +103,8 @@ export const sessionFiles = list(sessionFile, 10_000);
 /** Summary of a session file, obtained without reading it completely. */
 export const sessionView = z.strictObject({
 	...sessionFile.shape,
+	/** In a list: when a window last opened, moved in or left it. Absent if none has. */
+	viewedMs: z.number().optional(),
 	/** Being recorded by a run of this service. */
 	isLive: z.boolean(),
 	/** In a list: it belongs to the window's learner. Otherwise everybody sees it. */

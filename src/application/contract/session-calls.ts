@@ -4,6 +4,7 @@ import {
 	branchNumber,
 	count,
 	emptyObject,
+	type Infer,
 	list,
 	portableSessionId,
 	runId,
@@ -16,10 +17,24 @@ import { attachmentNames } from "../session/attachment-text.ts";
 import { branchView, notePin, noteView, sessionFiles, sessionView } from "./library-views.ts";
 import { errorView } from "./views.ts";
 
+/** With neither `fileName` nor `note`, the query is in the session's name or its lab's title. */
+const sessionHit = z.strictObject({
+	session: sessionId,
+	fileName: text(255).optional(),
+	/** An excerpt of the note that matches best. `atUs` is null if it has no pin. */
+	note: z.strictObject({ text: text(1_024), branch: branchNumber, atUs: timeUs.nullable() }).optional(),
+});
+export type SessionHit = Infer<typeof sessionHit>;
+
 export const sessionCalls = {
 	"sessions.list": {
 		request: emptyObject,
 		reply: z.strictObject({ folder: text(4_096), sessions: list(sessionView, 10_000) }),
+	},
+	/** The sessions of `sessions.list` that have every word in their name, a file that they were saved as, or their notes. */
+	"sessions.search": {
+		request: z.strictObject({ query: text(1_024) }),
+		reply: z.strictObject({ hits: list(sessionHit, 10_000) }),
 	},
 	"sessions.describe": {
 		request: z.strictObject({ session: sessionId }),

@@ -396,6 +396,7 @@ export class LabService {
 			...trashCalls({ ...common, errors: this.errors, trashFile: this.#host.trashFile }),
 			...fileCalls({
 				host: this.#host,
+				library: this.library,
 				files: this.files,
 				saver: this.#saver,
 				documents: this.documents,

@@ -31,7 +31,7 @@ import { SessionWriter } from "../session-store/writer.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
 import type { OpenLogs } from "./open-logs.ts";
 import type { QueryHandlers } from "./query-hooks.ts";
-import { describeSession, summariseSession } from "./summaries.ts";
+import { describeSession, readSearchedNotes, summariseSession } from "./summaries.ts";
 import { verifySession } from "./verify-job.ts";
 
 const notesReturnedMax = 100_000;
@@ -73,6 +73,7 @@ export function createSessionQueries({ logs, registry, summaries }: SessionQuery
 			withSession(path, "structure", (session) => ({
 				content: summariseSession(session, summaries),
 				problem: serialiseProblem(session),
+				notes: readSearchedNotes(session),
 			})),
 		describe: ({ path }: InFile) => withSession(path, "structure", describeSession),
 		attachmentNames: ({ path }: InFile) => readAttachmentNames(path),

@@ -3,6 +3,7 @@
 import type { CallReply } from "../../application/contract/calls.ts";
 import { lessonTitleFile } from "../../application/session/session.ts";
 import { type CheckResult, readStoredResult } from "../../shared/check/result.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";
 import { labIdentity } from "../../shared/plan/lab-identity.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
@@ -54,6 +55,31 @@ export function summariseSession(
 		nodes: plan.nodes.length,
 		thumbnail: buildThumbnail(session, longest.branch, cache),
 	};
+}
+
+export interface SearchedNote {
+	readonly text: string;
+	readonly branch: number;
+	readonly atUs: number | null;
+}
+
+/** The lab service keeps these of every session in memory. */
+const searchedCharsMax = 500_000;
+
+/** Empty if the notes are damaged, which must not hide the session. */
+export function readSearchedNotes(session: Session): readonly SearchedNote[] {
+	const notes: SearchedNote[] = [];
+	let chars = 0;
+	try {
+		for (const { text, branch, pin } of session.notes()) {
+			chars += text.length;
+			if (chars > searchedCharsMax) break;
+			notes.push({ text, branch, atUs: pin?.atUs ?? null });
+		}
+	} catch (error) {
+		if (!(error instanceof QuorateError && error.code === "session-damaged")) throw error;
+	}
+	return notes;
 }
 
 export function describeSession(session: Session): Omit<CallReply<"sessions.describe">, "session"> {

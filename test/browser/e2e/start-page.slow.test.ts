@@ -31,6 +31,7 @@ async function expectFirstScreen(history: string, mainButton: RegExp): Promise<v
 		page.getByText(/^Quorate simulates/),
 		page.getByRole("searchbox"),
 		page.locator(".card.next", { has: driver.button(mainButton) }).first(),
+		...(await page.locator(".recent .session").all()),
 		...links.map((name) => driver.button(new RegExp(`^${name}`))),
 	];
 	for (const viewport of [
@@ -87,6 +88,7 @@ test("the first screen has the next lesson, free play, own work and the teacher'
 	await page.locator(".home").click();
 	await fixture.lab.reload();
 	await driver.button("Show all 5 sessions").waitFor();
+	expect(await page.locator(".recent .session").count()).toBe(3);
 	await page.getByRole("region", { name: "Unsaved drafts" }).waitFor();
 	await expectFirstScreen("sessions, drafts, assignments and a live run", /^Continue$/);
 
@@ -143,6 +145,27 @@ test("the search works by keyboard, says why a result matches, and leaves out cl
 	await keyboard.press("Enter");
 	await driver.button("Work without a name").click();
 	await page.getByRole("heading", { name: "13. Split-brain" }).waitFor();
+});
+
+test("the search finds a session by a note, and opens it at that note", async () => {
+	const { page, keyboard } = driver;
+	const session = await startDeclaredRun(fixture.client, { lab: "front-door", time: "900ms" });
+	const note = { session, branch: 0, eventIndex: -1, pin: { atUs: 400_000, node: -1 } };
+	await fixture.client.call("notes.add", { ...note, text: "Here the <b>zebra</b> takes over" });
+	await page.locator(".recent .session").waitFor();
+	await page.getByRole("searchbox").fill("Zebra takes");
+	await page
+		.getByRole("navigation", { name: "Search results" })
+		.getByText("Here the <b>zebra</b> takes over")
+		.waitFor();
+	expect(await page.locator("search [role=status]").textContent()).toBe("1 result");
+	expect(await driver.axe()).toEqual([]);
+	for (const key of ["ArrowDown", "Enter"]) await keyboard.press(key);
+	await page.locator(".side").getByText("Here the <b>zebra</b> takes over").waitFor();
+	await page
+		.getByRole("timer")
+		.filter({ hasText: /0:00\.4/ })
+		.waitFor();
 });
 
 test("an exercise follows its lesson on the path and on the summary, and is not the next lesson", async () => {

@@ -23,10 +23,10 @@ import { ScratchFiles } from "./scratch-files.ts";
 import { extension, isSessionName, sessionOfFileName, toPortableName, truncateName } from "./session-names.ts";
 
 /**
- * How a session was last viewed, and which file it was opened from. Kept in `.layouts`, `.positions` and `.origins`, so
- * that viewing never changes a session.
+ * How a session was last viewed, which file it was opened from, and the name of its last exported copy. Kept in
+ * `.layouts`, `.positions`, `.origins` and `.exports`, so that viewing never changes a session.
  */
-export const viewFileKinds = ["layout", "position", "origin"] as const;
+export const viewFileKinds = ["layout", "position", "origin", "export"] as const;
 type ViewFileKind = (typeof viewFileKinds)[number];
 
 const nameAttemptsMax = 1_000;
@@ -261,7 +261,7 @@ export class Library {
 		});
 	}
 
-	/** Renames the session's layout, position and origin. */
+	/** Renames the session's view files. */
 	moveLayout(session: string, newName: string): void {
 		for (const kind of viewFileKinds) {
 			const path = this.viewFilePath(kind, session);
@@ -293,7 +293,7 @@ export class Library {
 	async duplicate(session: string, owner: Owner = null): Promise<string> {
 		const copyName = await this.importFile(this.requirePath(session), `${session} copy`, owner);
 		// A file has only one working copy.
-		for (const kind of viewFileKinds.filter((other) => other !== "origin")) {
+		for (const kind of ["layout", "position"] as const) {
 			const text = this.readViewFile(kind, session);
 			if (text !== null) this.writeViewFile(kind, copyName, text);
 		}
@@ -339,7 +339,7 @@ export class Library {
 		this.owners.write(session, null);
 	}
 
-	/** Deletes the layout, position and origin, so that a later session with this name does not inherit them. */
+	/** Deletes the view files, so that a later session with this name does not inherit them. */
 	deleteLayout(session: string): void {
 		for (const kind of viewFileKinds) this.deleteViewFile(kind, session);
 	}

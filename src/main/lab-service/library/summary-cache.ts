@@ -3,10 +3,11 @@
 import type { CallReply } from "../../../application/contract/calls.ts";
 import type { ErrorCode, SerialisedError } from "../../../shared/errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { SearchedNote } from "../../log-queries/summaries.ts";
 import type { LibraryEntry } from "./library.ts";
 
 type SessionView = CallReply<"sessions.list">["sessions"][number];
-type Summary = Pick<SessionView, "content" | "problem">;
+type Summary = Pick<SessionView, "content" | "problem"> & { readonly notes: readonly SearchedNote[] };
 
 const noThumbnail: NonNullable<SessionView["content"]>["thumbnail"] = {
 	nodes: [],
@@ -45,7 +46,7 @@ export class SummaryCache {
 		path: string,
 		{ isLive, hasThumbnail }: { readonly isLive: boolean; readonly hasThumbnail: boolean },
 	): Promise<SessionView> {
-		const { content, problem } = await this.#cachedSummary(entry, path, isLive);
+		const { content, problem } = await this.summaryOf(entry, path, isLive);
 		return {
 			...entry,
 			isLive,
@@ -54,7 +55,8 @@ export class SummaryCache {
 		};
 	}
 
-	async #cachedSummary({ bytes, changedMs }: LibraryEntry, path: string, isLive: boolean): Promise<Summary> {
+	/** With the texts of its notes, which a list leaves out. */
+	async summaryOf({ bytes, changedMs }: LibraryEntry, path: string, isLive: boolean): Promise<Summary> {
 		const stamp = `${bytes} ${changedMs}`;
 		const cached = this.#cache.get(path);
 		if (cached !== undefined && cached.stamp === stamp && !isLive) return cached.summary;
@@ -76,7 +78,7 @@ export class SummaryCache {
 		try {
 			return await this.#reader.query("summary", { path });
 		} catch (error) {
-			return { content: null, problem: this.#errorView(error) };
+			return { content: null, problem: this.#errorView(error), notes: [] };
 		} finally {
 			this.#activeReads--;
 			this.#queue.shift()?.();

@@ -4,26 +4,38 @@ import type { CallName } from "../../../application/contract/calls.ts";
 import type { OpenedFile } from "../../../application/contract/opened-file.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Owner } from "../connection/connection.ts";
+import type { Library } from "../library/library.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { type HostCapabilities, requireDesktop } from "../transfers/host-capabilities.ts";
 import type { FileSaver } from "./file-saver.ts";
 import type { SessionDocuments } from "./session-documents.ts";
+import { recordExport } from "./session-origin.ts";
 
 export type FileCall = CallName & `${"files" | "uploads"}.${string}`;
 
 export interface FileCallsDependencies {
 	readonly host: HostCapabilities;
+	readonly library: Library;
 	readonly files: FileTransfers;
 	readonly saver: FileSaver;
 	readonly documents: SessionDocuments;
 	openFile(path: string, owner: Owner): Promise<OpenedFile>;
 }
 
-export function fileCalls({ host, files, saver, documents, openFile }: FileCallsDependencies): CallHandlers<FileCall> {
+export function fileCalls({
+	host,
+	library,
+	files,
+	saver,
+	documents,
+	openFile,
+}: FileCallsDependencies): CallHandlers<FileCall> {
 	return {
-		"files.save": ({ ticket }, { owner }) => {
+		"files.save": async ({ ticket }, { owner }) => {
 			const file = files.assign(ticket, owner);
-			return host.download?.(file) ?? saver.save(file);
+			const outcome = await (host.download?.(file) ?? saver.save(file));
+			if (outcome.kind === "saved" && file.session !== undefined) recordExport(library, file.session, outcome.name);
+			return outcome;
 		},
 		"files.saveSession": ({ session, isSaveAs }, connection) => {
 			if (isSaveAs) return documents.saveAs(session, connection.owner);

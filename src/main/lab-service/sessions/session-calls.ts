@@ -3,13 +3,16 @@ import type { CallName } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
-import type { Library } from "../library/library.ts";
+import type { Owner } from "../connection/connection.ts";
+import type { Library, LibraryEntry } from "../library/library.ts";
 import type { SessionFileAccess } from "../library/session-file-access.ts";
 import type { SummaryCache } from "../library/summary-cache.ts";
 import { sessionStartingError } from "../runs/run-registry.ts";
 import type { Runs } from "../runs/runs.ts";
+import { loadFileNames } from "./session-origin.ts";
+import { matchSession } from "./session-search.ts";
 import type { TrashCall } from "./trash-calls.ts";
-import { loadPosition, savePosition } from "./viewed-position.ts";
+import { loadPosition, readViewedTimes, savePosition } from "./viewed-position.ts";
 
 export type SessionCall = Exclude<CallName & `${"sessions" | "notes"}.${string}`, TrashCall>;
 
@@ -24,6 +27,15 @@ export interface SessionCallsDependencies {
 	readonly fileReader: ReaderClient;
 	/** The list of sessions has changed. */
 	onChange(): void;
+}
+
+/** The most recently used first. */
+async function listByUse(library: Library, owner: Owner): Promise<readonly (LibraryEntry & { viewedMs?: number })[]> {
+	const [entries, viewedTimes] = await Promise.all([library.list(owner), readViewedTimes(library)]);
+	const usedMs = ({ session, changedMs }: LibraryEntry): number => viewedTimes.get(session) ?? changedMs;
+	return entries
+		.map((entry) => (viewedTimes.has(entry.session) ? { ...entry, viewedMs: usedMs(entry) } : entry))
+		.sort((a, b) => usedMs(b) - usedMs(a));
 }
 
 export function sessionCalls({
@@ -64,7 +76,7 @@ export function sessionCalls({
 		"sessions.list": async (_, { owner }) => ({
 			folder: library.folder,
 			sessions: await Promise.all(
-				(await library.list(owner)).map((entry, index) =>
+				(await listByUse(library, owner)).map((entry, index) =>
 					summaries.get(entry, library.pathOf(entry.session), {
 						isLive: runs.isRecording(entry.session),
 						hasThumbnail: index < thumbnailsMax,
@@ -72,6 +84,18 @@ export function sessionCalls({
 				),
 			),
 		}),
+		// The list has filled the cache, so this reads only the files of live runs.
+		"sessions.search": async ({ query }, { owner }) => {
+			const [entries, fileNamesOf] = await Promise.all([listByUse(library, owner), loadFileNames(library)]);
+			const hits = entries.map(async (entry) => {
+				const { session } = entry;
+				const isLive = runs.isRecording(session);
+				if (isLive) await runs.flush(session);
+				const { content, notes } = await summaries.summaryOf(entry, library.pathOf(session), isLive);
+				return matchSession({ session, title: content?.title ?? "", fileNames: fileNamesOf(session), notes }, query);
+			});
+			return { hits: (await Promise.all(hits)).filter((hit) => hit !== undefined) };
+		},
 		"sessions.attachments": async ({ session }) => {
 			await runs.flush(session);
 			return { names: await fileReader.query("attachmentNames", { path: library.requirePath(session) }) };

@@ -45,6 +45,35 @@ export function writeOrigin(library: Library, session: string, origin: Origin): 
 	library.writeViewFile("origin", session, JSON.stringify({ version: originVersion, ...origin }));
 }
 
+/** Remembers the name that the user gave to an exported copy, for the search. The export has succeeded in any case. */
+export function recordExport(library: Library, session: string, fileName: string): void {
+	try {
+		library.writeViewFile("export", session, JSON.stringify(fileName));
+	} catch (error) {
+		if (!(error instanceof Error && "code" in error)) throw error;
+	}
+}
+
+function readExportName(library: Library, session: string): string | undefined {
+	try {
+		return text(255).safeParse(JSON.parse(library.readViewFile("export", session) ?? "null")).data;
+	} catch {
+		return undefined; // unreadable, or not JSON
+	}
+}
+
+/** @returns a function that gives the names under which a session was opened, saved or exported */
+export async function loadFileNames(library: Library): Promise<(session: string) => readonly string[]> {
+	// Most sessions have neither.
+	const saved = new Set(await library.listViewFiles("origin"));
+	const exported = new Set(await library.listViewFiles("export"));
+	return (session) =>
+		[
+			saved.has(session) ? readOrigin(library, session)?.file?.name : undefined,
+			exported.has(session) ? readExportName(library, session) : undefined,
+		].filter((name) => name !== undefined);
+}
+
 export const readCreatedMs = (path: string): number => statSync(path).birthtimeMs;
 
 /** False for an upload, because a browser gives no path. */

@@ -1,4 +1,5 @@
 /** Remembers the branch and time at which a session was last viewed. Never changes the session file. */
+import { stat } from "node:fs/promises";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { branchNumber, type Infer, text, timeUs, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -28,6 +29,22 @@ export function savePosition(
 		if (error instanceof Error && "code" in error) return false;
 		throw error;
 	}
+}
+
+/**
+ * When each session was last viewed. Its own file cannot tell, because that changes when the recording is closed, which
+ * for all live runs is when Quorate quits.
+ */
+export async function readViewedTimes(library: Library): Promise<ReadonlyMap<string, number>> {
+	const times = new Map<string, number>();
+	// The list of sessions must not depend on these files.
+	const sessions = await library.listViewFiles("position").catch(() => []);
+	await Promise.allSettled(
+		sessions.map(async (session) =>
+			times.set(session, (await stat(library.viewFilePath("position", session))).mtimeMs),
+		),
+	);
+	return times;
 }
 
 function readStored(library: Library, session: string): Infer<typeof storedPosition> | undefined {

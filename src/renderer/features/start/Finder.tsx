@@ -11,16 +11,18 @@ import {
 	Siren,
 	X,
 } from "lucide-react";
-import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from "react";
+import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import { correctQuery, type SearchHit, searchItems } from "../../../shared/text/keyword-search.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { clockTool } from "../run/state/commands/tool.ts";
+import { openFoundSession, SessionRow } from "./SessionRow.tsx";
 import { findClosedItem } from "./state/course-path.ts";
 import { type Entry, listEntries } from "./state/finder.ts";
 import { lessonStatus } from "./state/lesson-status.ts";
+import { type FoundSession, useSessionSearch } from "./use-session-search.ts";
 
 const labels = strings.startPage;
 
@@ -79,7 +81,15 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 	useStore(app.store, (state) => state.courses);
 	useStore(app.learners.store, (state) => state.current);
 	const hits = findHits(app, filter);
-	const correction = hits?.length === 0 ? correctQuery(listOpenEntries(app), filter.query) : undefined;
+	const { found, isSearching } = useSessionSearch(filter.query);
+	const count = (hits?.length ?? 0) + found.length;
+	const summary = count === 0 && isSearching ? labels.searching : labels.found(count);
+	const openFirst = (): void => {
+		if (hits?.[0] !== undefined) openEntry(app, hits[0].item);
+		else if (found[0] !== undefined && !isSearching) void openFoundSession(app, found[0].hit);
+	};
+	const correction =
+		hits?.length === 0 && found.length === 0 ? correctQuery(listOpenEntries(app), filter.query) : undefined;
 	const fieldRef = useRef<HTMLInputElement>(null);
 	const resultsRef = useRef<HTMLElement>(null);
 	useEffect(() => {
@@ -91,20 +101,21 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
 		if (hits === undefined || event.nativeEvent.isComposing) return;
-		const stops = [fieldRef.current, ...(resultsRef.current?.querySelectorAll<HTMLElement>("li button") ?? [])];
+		// A session's menu has keys of its own.
+		if ((event.target as HTMLElement).closest("[role=menu], [aria-haspopup]") !== null) return;
+		const rows = resultsRef.current?.querySelectorAll<HTMLElement>("li > button:first-child") ?? [];
+		const stops = [fieldRef.current, ...rows];
 		const index = Math.max(0, stops.indexOf(event.target as HTMLElement));
 		if (event.key === "Escape") searchFor("");
 		else if (event.key === "ArrowDown") stops[index + 1]?.focus();
 		else if (event.key === "ArrowUp") stops[index - 1]?.focus();
-		else if (event.key === "Enter" && event.target === fieldRef.current && hits[0]) openEntry(app, hits[0].item);
+		else if (event.key === "Enter" && event.target === fieldRef.current) openFirst();
 		else return;
 		event.preventDefault();
 		event.stopPropagation();
 	};
 	const { title, about } =
-		filter.list === undefined
-			? { title: labels.results, about: labels.found(hits?.length ?? 0) }
-			: labels.lists[filter.list];
+		filter.list === undefined ? { title: labels.results, about: summary } : labels.lists[filter.list];
 	return (
 		<>
 			<div className="start-intro">
@@ -122,7 +133,7 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 						onKeyDown={onKeyDown}
 					/>
 					<p className="hidden-visually" role="status">
-						{hits !== undefined && labels.found(hits.length)}
+						{hits !== undefined && summary}
 					</p>
 				</search>
 			</div>
@@ -153,8 +164,37 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 							))}
 						</ul>
 					)}
+					{found.length > 0 && <FoundSessions found={found} />}
 				</nav>
 			)}
+		</>
+	);
+}
+
+const sessionsPageSize = 10;
+
+/** They come last, because they arrive later, and no row may move under the pointer. */
+function FoundSessions({ found }: { readonly found: readonly FoundSession[] }): ReactElement {
+	const [visibleCount, setVisibleCount] = useState(sessionsPageSize);
+	return (
+		<>
+			<h2>{strings.start.sessions}</h2>
+			<ul className="rows">
+				{found.slice(0, visibleCount).map((match) => (
+					<SessionRow key={match.view.session} {...match} isShort />
+				))}
+				{found.length > visibleCount && (
+					<li>
+						<button
+							type="button"
+							className="shelf-row"
+							onClick={() => setVisibleCount(visibleCount + sessionsPageSize)}
+						>
+							{strings.start.moreSessions(found.length - visibleCount)}
+						</button>
+					</li>
+				)}
+			</ul>
 		</>
 	);
 }

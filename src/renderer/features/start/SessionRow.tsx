@@ -2,6 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Check, CirclePause, CirclePlay, CircleQuestionMark, MoreHorizontal, TriangleAlert } from "lucide-react";
 import type { KeyboardEvent, ReactElement } from "react";
+import type { SessionHit } from "../../../application/contract/session-calls.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
@@ -75,17 +76,32 @@ function progressText({ branches, finished, untilUs }: NonNullable<SessionView["
 	return finished ? strings.startPage.complete : strings.startPage.stoppedAt(formatShortDuration(untilUs));
 }
 
-/** @param isShort show only that the run is live, or else the date and how far it got */
+/** Opens a session at the note that the search has found, if any. */
+export async function openFoundSession(app: AppController, { session, note }: SessionHit): Promise<void> {
+	await app.openSession(session, note?.branch);
+	const { current } = app.state;
+	if (note === undefined || current?.state.run.session !== session) return;
+	if (note.atUs !== null) current.seek(note.atUs);
+	current.panels.setSide("notes");
+}
+
+/**
+ * @param isShort show only that the run is live, or else the date and how far it got
+ * @param hit why a search has found it
+ */
 export function SessionRow({
 	view,
 	isShort = false,
+	hit = { session: view.session },
 }: {
 	readonly view: SessionView;
 	readonly isShort?: boolean;
+	readonly hit?: SessionHit;
 }): ReactElement {
 	const app = useApp();
 	const { session, content, problem } = view;
 	const mode = useStore(app.store, ({ runs }) => runs.find((run) => run.session === session && canAdvance(run))?.mode);
+	const date = formatDate(view.viewedMs ?? view.changedMs);
 	const actions = sessionActions(app, view);
 	const onKey = (event: KeyboardEvent): void => {
 		const key = event.ctrlKey || event.metaKey ? `Ctrl ${event.key.toUpperCase()}` : event.key;
@@ -104,7 +120,7 @@ export function SessionRow({
 			<button
 				type="button"
 				className="session-open"
-				onClick={() => void app.openSession(session)}
+				onClick={() => void openFoundSession(app, hit)}
 				title={content !== null && content.branches > 1 ? strings.startPage.opensLastViewed : undefined}
 				onKeyDown={onKey}
 				aria-keyshortcuts="F2 Delete Control+D Meta+D"
@@ -120,7 +136,7 @@ export function SessionRow({
 					) : isShort ? (
 						<span className="session-facts">
 							{mode !== undefined && <LiveChip isPaused={mode === "paused"} />}
-							{mode === undefined && `${formatDate(view.changedMs)}, ${progressText(content)}`}
+							{mode === undefined && `${date}, ${progressText(content)}`}
 						</span>
 					) : (
 						<span className="session-facts">
@@ -133,7 +149,7 @@ export function SessionRow({
 								isUnfinished && <span className="chip warning">{labels.unfinished}</span>
 							)}
 							{content.isEndless && <span className="chip">{labels.freePlay}</span>}
-							<span>{formatDate(view.changedMs)}</span>
+							<span>{date}</span>
 							<span>{strings.library.size(view.bytes)}</span>
 							<span>{labels.events(content.events)}</span>
 							<span>{content.branches > 1 ? progressText(content) : formatShortDuration(content.untilUs)}</span>
@@ -146,10 +162,20 @@ export function SessionRow({
 							)}
 						</span>
 					)}
+					{hit.fileName !== undefined && <Reason label={strings.startPage.savedAs} text={hit.fileName} />}
+					{hit.note !== undefined && <Reason label={strings.startPage.note} text={hit.note.text} />}
 				</span>
 			</button>
 			<SessionMenu session={session} actions={actions} />
 		</li>
+	);
+}
+
+function Reason({ label, text }: { readonly label: string; readonly text: string }): ReactElement {
+	return (
+		<small className="found-reason">
+			{label} <bdi>{text}</bdi>
+		</small>
 	);
 }
 

@@ -8,6 +8,7 @@ import { HiddenSessionsHint } from "../learners/HiddenSessionsHint.tsx";
 import { LibraryUsage } from "./LibraryUsage.tsx";
 import { OpenFileButton } from "./OpenFileButton.tsx";
 import { SessionRow } from "./SessionRow.tsx";
+import { useSessionSearch } from "./use-session-search.ts";
 
 const labels = strings.start;
 const pageSize = 30;
@@ -29,10 +30,8 @@ export function Sessions(): ReactElement {
 	const hasStorage = useCapability("storage");
 	const [search, setSearch] = useState("");
 	const [visibleCount, setVisibleCount] = useState(pageSize);
-	const query = search.trim().toLowerCase();
-	const matches = sessions.filter(({ session, content }) =>
-		`${session} ${content?.title ?? ""}`.toLowerCase().includes(query),
-	);
+	const { found } = useSessionSearch(search);
+	const matches = search.trim() === "" ? sessions.map((view) => ({ view, hit: { session: view.session } })) : found;
 	return (
 		<section aria-labelledby="sessions-title">
 			<div className="section-head">
@@ -46,12 +45,13 @@ export function Sessions(): ReactElement {
 				type="search"
 				aria-label={labels.searchSessions}
 				placeholder={labels.searchSessions}
+				maxLength={100}
 				value={search}
 				onChange={(event) => setSearch(event.target.value)}
 			/>
 			<ul className="sessions" aria-label={labels.sessions} onKeyDown={moveFocus}>
-				{matches.slice(0, visibleCount).map((session) => (
-					<SessionRow key={session.session} view={session} />
+				{matches.slice(0, visibleCount).map((match) => (
+					<SessionRow key={match.view.session} {...match} />
 				))}
 			</ul>
 			{matches.length > visibleCount && (

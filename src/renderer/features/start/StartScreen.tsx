@@ -44,6 +44,7 @@ export function StartScreen({ children }: { readonly children: ReactElement }): 
 					<div className="start-courses">
 						<Finder filter={filter} onFilter={setFilter}>
 							{platform === null ? <DownloadReminder /> : <PlatformStatus platform={platform} />}
+							{hasListings && <RecentSessions />}
 							<Lessons>{children}</Lessons>
 						</Finder>
 					</div>
@@ -54,7 +55,7 @@ export function StartScreen({ children }: { readonly children: ReactElement }): 
 							<OwnWorkLinks onList={showList} />
 							<TeacherLink />
 							<OpenFileButton className="button wide shelf-open" />
-							<RecentSessions />
+							<SessionHints />
 							<Drafts />
 						</aside>
 					)}
@@ -121,32 +122,35 @@ function FreePlayLinks({ onList }: ListLinksProps): ReactElement {
 	);
 }
 
-function RecentSessions(): ReactElement {
+function RecentSessions(): ReactElement | null {
 	const app = useApp();
 	const sessions = useStore(app.store, (state) => state.sessions);
+	if (sessions.length === 0) return null;
+	return (
+		<section className="recent" aria-labelledby="recent-title">
+			<h2 id="recent-title">{labels.recent}</h2>
+			{sessions.length > recentMax && (
+				<button type="button" className="button quiet" onClick={() => app.goHome("labs")}>
+					{labels.allSessions(sessions.length)} <ChevronRight aria-hidden="true" />
+				</button>
+			)}
+			<ul>
+				{sessions.slice(0, recentMax).map((session) => (
+					<SessionRow key={session.session} view={session} isShort />
+				))}
+			</ul>
+		</section>
+	);
+}
+
+function SessionHints(): ReactElement {
+	const hasSessions = useStore(useApp().store, (state) => state.sessions.length > 0);
 	const hasStorage = useCapability("storage");
 	return (
-		<section aria-labelledby="recent-title">
-			<h2 id="recent-title">{labels.recent}</h2>
-			{sessions.length === 0 ? (
-				<p className="soft">{hasStorage ? strings.start.sessionsHint : strings.host.nothingSaved}</p>
-			) : (
-				<ul className="rows">
-					{sessions.slice(0, recentMax).map((session) => (
-						<SessionRow key={session.session} view={session} isShort />
-					))}
-					{sessions.length > recentMax && (
-						<li>
-							<button type="button" className="shelf-row" onClick={() => app.goHome("labs")}>
-								<span>{labels.allSessions(sessions.length)}</span>
-								<ChevronRight aria-hidden="true" />
-							</button>
-						</li>
-					)}
-				</ul>
-			)}
+		<div className="session-hints">
+			{!hasSessions && <p className="soft">{hasStorage ? strings.start.sessionsHint : strings.host.nothingSaved}</p>}
 			<HiddenSessionsHint />
-		</section>
+		</div>
 	);
 }
 

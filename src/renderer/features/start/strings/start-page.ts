@@ -5,7 +5,10 @@ export const startPageStrings = {
 	startPage: {
 		title: "Distributed operating systems",
 		about: "Quorate simulates distributed systems, so that you can run them, break them and see why they fail.",
-		search: "Search lessons, labs and terms",
+		search: "Search lessons, labs and sessions",
+		searching: "Searching your sessions…",
+		savedAs: "Saved as",
+		note: "Note:",
 		results: "Search results",
 		found: (count: number) =>
 			count === 0 ? "Nothing matches. Try fewer words, or a term from your textbook." : pluralise(count, "result"),

@@ -22,7 +22,7 @@ export class PositionKeeper {
 	readonly #store: Store<RunState>;
 	readonly #story: ShownRun["story"];
 	readonly #watch: ShownRun["watch"];
-	readonly #throttle = new Throttle({ action: () => this.flush(), intervalMs });
+	readonly #throttle = new Throttle({ action: () => this.#saveChange(), intervalMs });
 	readonly #subscriptions: readonly (() => void)[];
 	#savedUs: number | null | undefined;
 
@@ -44,10 +44,13 @@ export class PositionKeeper {
 		return cursorUs === null ? null : Math.floor(cursorUs);
 	}
 
-	/** Saves a change at once. */
+	#saveChange(): void {
+		if (this.#atUs !== this.#savedUs) this.flush();
+	}
+
+	/** Saves even an unchanged position, because the library shows when that was last done. */
 	flush(): void {
 		const atUs = this.#atUs;
-		if (atUs === this.#savedUs) return;
 		this.#savedUs = atUs;
 		this.#client.call("sessions.writePosition", { runId: this.#store.get().run.id, atUs }).catch(ignoreEndedRun);
 	}
