@@ -220,7 +220,7 @@ export function parseFile<Schema extends z.ZodType>(
 		const result = schema.safeParse(value);
 		if (result.success) return result.data as Infer<Schema>;
 		const [issue] = result.error.issues;
-		throw damagedError(fileName, `${issue?.message ?? "unreadable"} at ${issue?.path.join(".") ?? ""}`);
+		throw damagedError(fileName, `${issue?.message ?? "unreadable"} at ${issue?.path.join(".") || "its top level"}`);
 	} catch (error) {
 		// The validator overflows the stack when it has collected very many issues.
 		throw error instanceof RangeError ? damagedError(fileName, "many of its values are not valid") : error;

@@ -124,6 +124,17 @@ describe("LabClient", () => {
 		expect(await expectRejection(call)).toMatchObject({ code: "internal" });
 	});
 
+	test("a request that is too long or too large is rejected in plain words, and keeps the connection", async () => {
+		const { transport, client } = connect();
+		const note = { session: "a", branch: 0, eventIndex: -1, text: "x".repeat(20_000) };
+		expect(await expectRejection(client.call("notes.add", note))).toMatchObject({
+			message: "Quorate cannot accept the value of “text”: expected at most 16,384 characters",
+		});
+		const hits = client.call("sessions.emptyTrash", { sessions: Array(10_000).fill("語".repeat(255)) });
+		expect(await expectRejection(hits)).toMatchObject({ message: "This is too large for Quorate" });
+		expect(transport.sent).toHaveLength(1);
+	});
+
 	test("an undecodable frame closes the connection and rejects pending calls", async () => {
 		const { transport, client } = connect();
 		const call = client.call("runs.list", {});

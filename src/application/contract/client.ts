@@ -4,7 +4,14 @@
  */
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { type CallName, type CallReply, type CallRequest, calls, contractVersion } from "./calls.ts";
-import { describeZodError, type LabFrame, readLabFrame, type Welcome, writeFrame } from "./frames.ts";
+import {
+	describeZodError,
+	invalidRequestError,
+	type LabFrame,
+	readLabFrame,
+	type Welcome,
+	writeFrame,
+} from "./frames.ts";
 import { windowFrameBytesMax } from "./limits.ts";
 import { type Push, type PushName, pushes } from "./pushes.ts";
 
@@ -85,7 +92,7 @@ export class LabClient {
 		if (this.#closeError !== null) throw this.#closeError;
 		if (signal?.aborted === true) throw cancelledError(name);
 		const parsed = calls[name].request.safeParse(request);
-		if (!parsed.success) throw new QuorateError("request-invalid", `${name}: ${describeZodError(parsed.error)}`);
+		if (!parsed.success) throw invalidRequestError(parsed.error);
 		const id = ++this.#lastCallId;
 		const frame = writeFrame({ kind: "call", id, call: name, request });
 		// The host would end the connection.

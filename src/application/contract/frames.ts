@@ -55,6 +55,22 @@ export function describeZodError(error: z.ZodError): string {
 	return `${path.length > 0 ? `${path.join(".")}: ` : ""}${issue.message.slice(0, 300)}`;
 }
 
+/** For a request that breaks its schema, which is often because of what the user has typed. */
+export function invalidRequestError(error: z.ZodError): QuorateError {
+	const [issue] = error.issues;
+	const field = issue?.path.findLast((part) => typeof part === "string") ?? "input";
+	// "newText" becomes "new text", and "untilUs" "until".
+	const name = field
+		.slice(0, 40)
+		.replace(/Us$/, "")
+		.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+	const problem = issue?.message.slice(0, 300);
+	return new QuorateError("request-invalid", `Quorate cannot accept the value of “${name}”: ${problem}`, {
+		kept: "Nothing was changed.",
+		cause: error,
+	});
+}
+
 function readFrame<Schema extends z.ZodType>(bytes: Uint8Array, schema: Schema, bytesMax: number): z.output<Schema> {
 	if (bytes.length > bytesMax)
 		throw new QuorateError("request-invalid", `a frame of ${bytes.length} bytes; at most ${bytesMax} are taken`);

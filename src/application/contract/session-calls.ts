@@ -17,6 +17,8 @@ import { attachmentNames } from "../session/attachment-text.ts";
 import { branchView, notePin, noteView, sessionFiles, sessionView } from "./library-views.ts";
 import { errorView } from "./views.ts";
 
+export const noteCharsMax = 16_384;
+
 /** With neither `fileName` nor `note`, the query is in the session's name or its lab's title. */
 const sessionHit = z.strictObject({
 	session: sessionId,
@@ -145,7 +147,7 @@ export const sessionCalls = {
 			session: sessionId,
 			branch: branchNumber,
 			eventIndex: z.int().min(-1),
-			text: z.string().min(1).max(16_384),
+			text: z.string().min(1).max(noteCharsMax),
 			pin: notePin.optional(),
 		}),
 		reply: z.strictObject({ note: noteView }),
@@ -155,7 +157,7 @@ export const sessionCalls = {
 		request: z.strictObject({
 			session: sessionId,
 			note: noteView.omit({ id: true }),
-			newText: z.string().min(1).max(16_384).nullable(),
+			newText: z.string().min(1).max(noteCharsMax).nullable(),
 			newPin: notePin.optional(),
 		}),
 		reply: emptyObject,

@@ -97,7 +97,11 @@ export function parseTable(text: string, fileName: string, rowsMax = listRowsMax
 		};
 		return { table: parse(body, options) as Table, separator };
 	} catch (error) {
-		throw new QuorateError("usage", `${fileName} is no table: ${(error as Error).message}`, {
+		// With these options, the parser rejects only quotation marks.
+		const { lines } = error as { readonly lines?: number };
+		const place = lines === undefined ? "" : `, near line ${lines}`;
+		throw new QuorateError("usage", `${fileName} is no table: a quotation mark is misplaced or missing${place}`, {
+			cause: error,
 			advice: "Save it as CSV with a spreadsheet.",
 		});
 	}

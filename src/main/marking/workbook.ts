@@ -90,8 +90,7 @@ export async function readWorkbook(bytes: Uint8Array, fileName: string): Promise
 		return sheets.map(({ sheet, data }) => ({ name: sheet, table: data.map((row) => row.map(cellText)) }));
 	} catch (error) {
 		if (error instanceof QuorateError) throw error;
-		const problem = (error as Error).message.slice(0, 200);
-		throw new QuorateError("usage", `${fileName} cannot be read as an Excel workbook: ${problem}`, {
+		throw new QuorateError("usage", `${fileName} cannot be read as an Excel workbook: it is incomplete or damaged`, {
 			advice,
 			cause: error,
 		});

@@ -80,10 +80,8 @@ export function parseProgressFile(text: string, { name }: { readonly name: strin
 	let json: { readonly format?: unknown; readonly version?: unknown } | null;
 	try {
 		json = JSON.parse(text);
-	} catch (error) {
-		throw fileError(
-			text.includes(format) ? `is incomplete or damaged: ${(error as Error).message}` : "is not a progress file",
-		);
+	} catch {
+		throw fileError(text.includes(format) ? "is incomplete or damaged" : "is not a progress file");
 	}
 	if (json?.format !== format) throw fileError("is not a progress file");
 	if (typeof json.version === "number" && json.version > version) {

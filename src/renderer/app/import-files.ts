@@ -25,12 +25,16 @@ const kindsByPriority: readonly FileKind[] = [
 	"lesson",
 ];
 
+/** Removes the message about the previous file; see `removeStaleNotices`. */
+const countAttempt = ({ store }: AppController): void => store.set({ fileAttempts: store.get().fileAttempts + 1 });
+
 /** @param handles file system handles in the order of `files`, if the browser provides them */
 export async function importFiles(
 	app: AppController,
 	files: readonly File[],
 	handles: Promise<readonly (FileHandle | null)[]> = Promise.resolve([]),
 ): Promise<void> {
+	countAttempt(app);
 	const recognised: (FileKind | null)[] = [];
 	for (const file of files) recognised.push((await readFileKind(file).catch(ignoreUnreadable)) ?? null);
 	const kinds = files.map(({ name }, index) => recognised[index] ?? guessKindByName(name));
@@ -113,6 +117,7 @@ async function introduceSessionFile(app: AppController, session: string): Promis
 
 /** For “Continue with a file”. @returns true if it was a progress file, and its learner is now working */
 export async function continueOrOpen(app: AppController, file: File): Promise<boolean> {
+	countAttempt(app);
 	const kind = await readFileKind(file);
 	if (kind === null || kind === "archive" || kind === "progress" || kind === "session")
 		return continueWithFile(app, file);
@@ -124,6 +129,7 @@ export async function showOpenedFile(
 	app: AppController,
 	{ session, archive, lesson, lab, text }: OpenedFile,
 ): Promise<void> {
+	if ((session ?? archive ?? lesson ?? lab) !== undefined) countAttempt(app);
 	if (session !== undefined) await showSessionFile(app, session);
 	if (archive !== undefined) await continueWithFile(app, { ticket: archive });
 	if (lesson !== undefined) await app.lessonEditors.openDocument(lesson);

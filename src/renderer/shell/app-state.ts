@@ -78,6 +78,8 @@ export interface AppState {
 	readonly disconnectReason: string;
 	/** Of an open connection. */
 	readonly reachability: Reachability;
+	/** How often the user has tried to open a file. */
+	readonly fileAttempts: number;
 	/** The host has a native file picker. */
 	readonly hasOpenDialog: boolean;
 	/** The teacher's tools are turned off on this computer. */
@@ -134,6 +136,7 @@ export function initialAppState(theme: Theme): AppState {
 		connection: "connecting",
 		disconnectReason: "",
 		reachability: "connected",
+		fileAttempts: 0,
 		hasOpenDialog: false,
 		areAnswersOff: false,
 		lacks: [],

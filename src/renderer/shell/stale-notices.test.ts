@@ -29,3 +29,19 @@ test("leaving a screen removes the errors and finished jobs that it showed, but 
 	store.set({ page: "labs" });
 	expect(store.get().notices).toEqual([]);
 });
+
+test("opening another file removes the error about the previous one", () => {
+	const store = new Store({
+		lesson: null,
+		current: null,
+		fileAttempts: 1,
+		notices: [],
+		jobs: [],
+	} as unknown as AppState);
+	const input = new EventTarget();
+	removeStaleNotices(store, input);
+	store.set({ notices: [error(1)] });
+	input.dispatchEvent(new Event("change"));
+	store.set({ fileAttempts: 2 });
+	expect(store.get().notices).toEqual([]);
+});

@@ -1,16 +1,16 @@
 /**
- * Removes notices and finished jobs when the user leaves the screen that showed them. Those that arrived after the
- * user's last input stay: they are about the navigation itself, such as a warning about the file being opened.
+ * Removes notices and finished jobs when the user leaves the screen that showed them, or opens another file. Those that
+ * arrived after the user's last input stay: they are about the navigation itself, such as a warning about that file.
  */
 
 import type { Store } from "../state/store.ts";
 import type { AppState } from "./app-state.ts";
 
-const screenOf = ({ page, lesson, current }: AppState): string =>
-	JSON.stringify([page, lesson?.id, current?.state.run.session]);
+const screenOf = ({ page, lesson, current, fileAttempts }: AppState): string =>
+	JSON.stringify([page, lesson?.id, current?.state.run.session, fileAttempts]);
 
 /** Input that can lead to another screen. */
-const inputEvents = ["pointerdown", "keydown", "drop", "popstate"];
+const inputEvents = ["pointerdown", "keydown", "drop", "change", "popstate"];
 
 /** @param input the window */
 export function removeStaleNotices(store: Store<AppState>, input: Pick<EventTarget, "addEventListener">): void {

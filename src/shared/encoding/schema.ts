@@ -5,8 +5,9 @@
 import { config, z } from "zod";
 import { commandCharsMax } from "../text/scanner.ts";
 import { usMax } from "../units.ts";
+import { issueText } from "./issue-text.ts";
 
-config({ jitless: true });
+config({ jitless: true, customError: issueText });
 
 export { z };
 

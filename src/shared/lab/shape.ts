@@ -3,6 +3,7 @@
  * Pure.
  */
 import type { z } from "zod";
+import { nameOfType } from "../encoding/issue-text.ts";
 import { numberHint } from "../text/typed-text.ts";
 import type { Path } from "./problems.ts";
 import type { LabSource } from "./source.ts";
@@ -30,23 +31,11 @@ export function valueAt(data: unknown, path: Path): unknown {
 	return value;
 }
 
-/** User-facing type names, for schemas without their own message. */
-const typeNames: { readonly [type: string]: string } = {
-	string: "a text",
-	number: "a number",
-	int: "a whole number",
-	boolean: "true or false",
-	array: "a list",
-	object: "a map",
-	record: "a map",
-	tuple: "a list",
-};
-
 /** Replaces zod's default messages with ones for lab authors. */
 function defaultErrorMessage(issue: z.core.$ZodRawIssue): string {
 	switch (issue.code) {
 		case "invalid_type":
-			return `expected ${typeNames[issue.expected] ?? issue.expected}`;
+			return `expected ${nameOfType(issue.expected)}`;
 		case "invalid_value":
 			return `expected ${issue.values.map(String).join(", ")}`;
 		case "too_small":

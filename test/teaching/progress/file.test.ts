@@ -17,7 +17,7 @@ test.each(["utf8", "utf16le"] as const)(
 test.each<[string, (text: string) => string]>([
 	["is empty", () => "\n"],
 	["is not a progress file", () => "null"],
-	["is incomplete or damaged", (text) => text.slice(0, 200)],
+	["is incomplete or damaged.", (text) => text.slice(0, 200)],
 	["has progress format 8", (text) => text.replace('"version": 2', '"version": 8')],
 	["is damaged at lessons.0.entries.0.action.text", (text) => text.replace('"first"', "1")],
 	["is damaged at id", (text) => text.replace('"ada"', '"a/b"')],

@@ -5,7 +5,7 @@
 
 import { type CallName, callNames, calls, contractVersion } from "../../../application/contract/calls.ts";
 import {
-	describeZodError,
+	invalidRequestError,
 	type LabFrame,
 	readWindowFrame,
 	type Welcome,
@@ -227,7 +227,7 @@ export class Connection {
 		if (!knownCalls.has(name)) throw new QuorateError("request-invalid", "Unknown request");
 		const call = name as CallName;
 		const parsed = calls[call].request.safeParse(request);
-		if (!parsed.success) throw new QuorateError("request-invalid", `${call}: ${describeZodError(parsed.error)}`);
+		if (!parsed.success) throw invalidRequestError(parsed.error);
 		const controller = new AbortController();
 		this.#pendingCalls.set(controller, id);
 		this.#dependencies

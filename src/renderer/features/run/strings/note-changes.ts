@@ -1,4 +1,5 @@
 /** UI strings for writing, editing, moving and deleting notes. */
+import { formatThousands } from "../../../../shared/units.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 
 const excerptCharsMax = 32;
@@ -34,6 +35,10 @@ export const noteChangeStrings = {
 		deleteNote: (text: string) => `Delete note: ${text}`,
 		deleted: (text: string) => `Deleted “${excerptOf(text)}”.`,
 		restore: "Restore note",
+		tooLong: ({ length, lengthMax }: { readonly length: number; readonly lengthMax: number }) => ({
+			text: `A note can have at most ${formatThousands(lengthMax)} characters, and this one has ${formatThousands(length)}.`,
+			advice: "Your text is still in its field. Shorten it, or split it into several notes.",
+		}),
 		text: "Text of the note",
 		draftKept: (session: string) => `Your note is not saved yet. Open “${session}” to finish it.`,
 		save: "Save",

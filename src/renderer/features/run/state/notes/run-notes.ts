@@ -1,5 +1,6 @@
 /** Lists, adds, edits, moves and deletes the notes in the current run's session. */
 import type { LabClient } from "../../../../../application/contract/client.ts";
+import { noteCharsMax } from "../../../../../application/contract/session-calls.ts";
 import { type NumberedNote, numberNotes } from "../../../../../application/session/note-pins.ts";
 import type { NotePin } from "../../../../../application/session/session.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
@@ -66,6 +67,7 @@ export class RunNotes {
 
 	/** @param place by default in the displayed branch */
 	async add(place: NotePlace & { readonly branch?: number }, text: string): Promise<boolean> {
+		if (!this.#checkLength(text)) return false;
 		const { client, store, attempt } = this.#dependencies;
 		const { session, branch } = store.get().run;
 		const added = await attempt(client.call("notes.add", { session, branch, ...place, text }));
@@ -75,8 +77,8 @@ export class RunNotes {
 		return true;
 	}
 
-	edit(note: NoteView, newText: string): Promise<boolean> {
-		return this.#change(note, { newText }, [{ ...note, text: newText }]);
+	async edit(note: NoteView, newText: string): Promise<boolean> {
+		return this.#checkLength(newText) && this.#change(note, { newText }, [{ ...note, text: newText }]);
 	}
 
 	/** Deletes a note, and offers to restore it. */
@@ -92,6 +94,15 @@ export class RunNotes {
 	moveHere(note: NoteView): Promise<boolean> {
 		const pin = shownPin(this.#dependencies.store.get());
 		return this.#change(note, { newText: note.text, newPin: pin }, [{ ...note, eventIndex: -1, pin }]);
+	}
+
+	/** Tells the user if the text is too long. Its field keeps it. */
+	#checkLength({ length }: string): boolean {
+		const { notify, store } = this.#dependencies;
+		if (length <= noteCharsMax) return true;
+		const { text, advice } = strings.noteChanges.tooLong({ length, lengthMax: noteCharsMax });
+		notify("warning", text, { advice, runId: store.get().run.id });
+		return false;
 	}
 
 	async #change(
