@@ -27,12 +27,18 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 	useEffect(() => {
 		if (wantsFocus && isFocusLost()) focusPanel();
 	}, [wantsFocus]);
+	const isOutdated = useStore(run.store, (state) => state.isOutdated);
+	const isOtherOutdated = useStore((comparison?.other ?? run).store, (state) => state.isOutdated);
 	const { freePlay } = run.plan;
 	const singleRunClass = `lab is-calm${isWatching ? " is-watching" : ""}${hasTerminal ? " has-terminal" : ""}`;
 	return (
 		<RunContext value={run}>
 			{/* biome-ignore lint/a11y: not a control; it only moves the focus after a mouse click on one */}
-			<div className={comparison === null ? singleRunClass : "lab has-beside"} onClick={refocusStageAfterClick}>
+			<div
+				className={comparison === null ? singleRunClass : "lab has-beside"}
+				data-outdated={isOutdated || isOtherOutdated ? "" : undefined}
+				onClick={refocusStageAfterClick}
+			>
 				<RunHeader />
 				{comparison === null && <StatusLine />}
 				<main className="stage" tabIndex={-1}>

@@ -11,22 +11,31 @@ export function useRunFacts(run: RunController, factNames: readonly string[]): r
 	const [entries, setEntries] = useState(noFacts);
 	useEffect(() => {
 		const nameIndexes = factNames.map((name) => run.plan.names.indexOf(name)).filter((name) => name >= 0);
+		const setOutdated = (isOutdated: boolean): void => run.busyIndicator.setOutdated(feed, isOutdated);
 		const feed = new LatestFactsFeed({
 			client: run.client,
 			runId: run.id,
 			names: nameIndexes,
-			fail: (error) => run.fail(error),
-			onFacts: (latest) => setEntries(latest),
+			fail: (error) => {
+				setOutdated(false);
+				run.fail(error);
+			},
+			onFacts: (latest) => {
+				setEntries(latest);
+				setOutdated(false);
+			},
+			onOutdated: () => setOutdated(true),
 		});
 		const refresh = (): void => {
-			const { cursorUs, run: view } = run.state;
-			feed.request({ atUs: cursorUs, version: cursorUs === null ? view.events + view.committedEvents : 0 });
+			const { cursorUs, run: view, seekCount } = run.state;
+			feed.request({ atUs: cursorUs, version: cursorUs === null ? view.events + view.committedEvents : 0, seekCount });
 		};
 		refresh();
 		const unsubscribe = run.store.subscribe(refresh);
 		return () => {
 			unsubscribe();
 			feed.close();
+			setOutdated(false);
 		};
 	}, [run, factNames]);
 	return entries;

@@ -1,4 +1,6 @@
-/** The only writer of `RunState.busy`. The indicator stays until every slow operation has ended. No rendering. */
+/**
+ * The only writer of `RunState.busy` and `isOutdated`. Each stays until every slow operation has ended. No rendering.
+ */
 import type { Store } from "../../../state/store.ts";
 import type { RunOperation, RunState } from "./run-state.ts";
 
@@ -8,6 +10,7 @@ export const busyDelayMs = 350;
 export class BusyIndicator {
 	readonly #store: Store<RunState>;
 	readonly #slowReads = new Set<symbol>();
+	readonly #outdatedFeeds = new Set<object>();
 	#operation: RunOperation | null = null;
 
 	constructor(store: Store<RunState>) {
@@ -25,6 +28,14 @@ export class BusyIndicator {
 			clearTimeout(timer);
 			if (this.#slowReads.delete(read)) this.#publish();
 		};
+	}
+
+	/** Says whether a feed still shows the time from before a seek; see `SeekGuard`. */
+	setOutdated(feed: object, isOutdated: boolean): void {
+		if (isOutdated === this.#outdatedFeeds.has(feed)) return;
+		if (isOutdated) this.#outdatedFeeds.add(feed);
+		else this.#outdatedFeeds.delete(feed);
+		this.#store.set({ isOutdated: this.#outdatedFeeds.size > 0 });
 	}
 
 	/** An operation is indicated at once, and takes precedence over reads. */

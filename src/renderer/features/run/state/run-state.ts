@@ -120,6 +120,8 @@ export interface RunState {
 	readonly seekCount: number;
 	/** `seekCount` when `shown` was requested. */
 	readonly shownSeekCount: number;
+	/** After a seek, a view still shows the earlier time. */
+	readonly isOutdated: boolean;
 	/** The run is advancing at full speed to a time that the user has selected. */
 	readonly runAhead: { readonly fromUs: number; readonly toUs: number } | null;
 	readonly isReplaying: boolean;
@@ -220,6 +222,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		cursorUs: run.kind === "live" ? null : 0,
 		seekCount: 0,
 		shownSeekCount: 0,
+		isOutdated: false,
 		runAhead: null,
 		isReplaying: false,
 		isStepping: false,

@@ -3,7 +3,7 @@ import type { LabClient } from "../../../../../application/contract/client.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
 import type { StateSnapshot } from "../../../../state/contract-types.ts";
 import { Store } from "../../../../state/store.ts";
-import { BusyIndicator } from "../busy-indicator.ts";
+import { BusyIndicator, busyDelayMs } from "../busy-indicator.ts";
 import type { RunState } from "../run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 
@@ -65,6 +65,33 @@ describe("fetching past states", () => {
 		requests[1]?.reject(new QuorateError("session-damaged", "damaged"));
 		await flush();
 		expect([store.get().cursorUs, shownUs(), errors.length]).toEqual([10, 10, 1]);
+	});
+
+	it("marks the picture as outdated from a slow jump until the latest jump is shown, but not while it plays", async () => {
+		const seek = async (atUs: number, seekCount: number): Promise<void> => {
+			store.set({ cursorUs: atUs, seekCount });
+			feed.request(atUs);
+			await vi.advanceTimersByTimeAsync(busyDelayMs);
+		};
+		const respond = (): Promise<unknown> => {
+			requests.at(-1)?.respond();
+			return flush();
+		};
+		store.set({ isOutdated: false });
+		await seek(10, 1);
+		await respond();
+		await seek(11, 1);
+		expect(store.get().isOutdated).toBe(false);
+		await seek(20, 2);
+		expect([shownUs(), store.get().isOutdated]).toEqual([10, true]);
+		await seek(30, 3);
+		expect([shownUs(), store.get().isOutdated]).toEqual([10, true]);
+		await respond();
+		expect([shownUs(), store.get().isOutdated]).toEqual([30, false]);
+		await seek(40, 4);
+		requests.at(-1)?.reject(new QuorateError("session-damaged", "damaged"));
+		await flush();
+		expect([store.get().cursorUs, store.get().isOutdated]).toEqual([30, false]);
 	});
 
 	it("sends one request at a time, then the latest pending one, and shows every fast response", async () => {

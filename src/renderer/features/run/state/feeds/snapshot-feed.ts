@@ -13,6 +13,7 @@ import type { Store } from "../../../../state/store.ts";
 import { type BusyIndicator, busyDelayMs } from "../busy-indicator.ts";
 import { isPlaying, type RunState } from "../run-state.ts";
 import { LatestFactsFeed } from "./latest-facts-feed.ts";
+import { SeekGuard } from "./seek-guard.ts";
 import { Throttle } from "./throttle.ts";
 
 /**
@@ -33,6 +34,7 @@ export class SnapshotFeed {
 	readonly #roleFacts: LatestFactsFeed;
 	readonly #listThrottle: Throttle;
 	readonly #requests = new LatestRequest<number>({ run: (atUs, signal) => this.#fetch(atUs, signal) });
+	readonly #guard = new SeekGuard(() => this.#dependencies.busyIndicator.setOutdated(this, true));
 	/** When the latest request was sent. */
 	#sentMs = 0;
 
@@ -58,6 +60,7 @@ export class SnapshotFeed {
 
 	close(): void {
 		this.#requests.close();
+		this.#guard.close();
 		this.#roleFacts.close();
 		this.#listThrottle.close();
 	}
@@ -76,12 +79,21 @@ export class SnapshotFeed {
 		const { events, virtualUs } = shown.view;
 		const position = cursorUs === null ? { atUs: null, version: events } : { atUs: virtualUs, version: 0 };
 		this.#roleFacts.request({ ...position, seekCount });
+		this.#onShown(seekCount);
+	}
+
+	#onShown(seekCount: number): void {
+		const { store, busyIndicator } = this.#dependencies;
+		// The present of a live run arrives without a request.
+		if (seekCount === store.get().seekCount) this.#guard.onRequest(seekCount);
+		busyIndicator.setOutdated(this, !this.#guard.onAnswer(seekCount));
 	}
 
 	/** Fetches and shows the snapshot at `atUs`. */
 	request(atUs: number): void {
 		// Fast responses are shown while the user scrubs; a slow one for an old time is not worth waiting for.
 		if (performance.now() - this.#sentMs >= busyDelayMs) this.#requests.abort();
+		this.#guard.onRequest(this.#dependencies.store.get().seekCount);
 		this.#requests.request(atUs);
 	}
 
@@ -89,6 +101,7 @@ export class SnapshotFeed {
 		const { client, store, busyIndicator } = this.#dependencies;
 		this.#sentMs = performance.now();
 		const { seekCount } = store.get();
+		this.#guard.onRequest(seekCount);
 		const endRead = busyIndicator.beginRead();
 		const view = await client
 			.call("log.view", { runId: store.get().run.id, atUs }, { signal })
@@ -109,5 +122,6 @@ export class SnapshotFeed {
 		if (hasMovedOn || shown === null) return;
 		const shownUs = shown === present ? null : shown.view.virtualUs;
 		store.set({ cursorUs: shownUs, isReplaying: false, seekCount: seekCount + 1 });
+		this.#onShown(seekCount + 1);
 	}
 }
