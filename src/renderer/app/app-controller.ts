@@ -21,6 +21,8 @@ import { PositionKeeper } from "../features/run/state/layout/position-keeper.ts"
 import { NoteDrafts } from "../features/run/state/notes/note-drafts.ts";
 import { attemptToContinue, runAgainAction } from "../features/run/state/outdated-session.ts";
 import { RunController } from "../features/run/state/run-controller.ts";
+import type { RunHost } from "../features/run/state/run-host.ts";
+import { isPlaying, shownUs } from "../features/run/state/run-state.ts";
 import { defaultRunRequest, type StartableLab } from "../features/start/state/default-run.ts";
 import { watchDiskSpace } from "../features/start/state/disk-space.ts";
 import { FreePlay } from "../features/start/state/free-play.ts";
@@ -39,7 +41,7 @@ import type { RunView } from "../state/contract-types.ts";
 import { ignoreEndedRun, ignoreRejection } from "../state/ignore-rejection.ts";
 import { noticesForRun, withoutDialogNotices } from "../state/notices.ts";
 import { readStored } from "../state/session-storage.ts";
-import { Store } from "../state/store.ts";
+import { Store, until } from "../state/store.ts";
 import { applyTheme, nextTheme, savedTheme, type Theme } from "../state/theme.ts";
 import { strings } from "../strings.ts";
 import { AppScreens, type Loading } from "./app-screens.ts";
@@ -136,9 +138,14 @@ export class AppController implements AppHost {
 
 	// --- screens
 
-	show(run: RunView, message = ""): Promise<void> {
-		if (message !== "") this.notify("note", message, { runId: run.id });
-		return this.beside.replaceCurrent(run);
+	async show(run: RunView, message = "", { isAboutPause }: Parameters<RunHost["show"]>[2] = {}): Promise<void> {
+		const noticeId = message === "" ? null : this.messages.notify("note", message, { runId: run.id });
+		await this.beside.replaceCurrent(run);
+		const { current } = this.state;
+		if (noticeId === null || isAboutPause !== true || current?.id !== run.id) return;
+		const { virtualUs } = current.state.run;
+		const hasMoved = (): boolean => isPlaying(current.state) || shownUs(current.state) !== virtualUs;
+		void until([current.store], hasMoved).then(() => this.messages.dismiss(noticeId));
 	}
 
 	/** @param atUs the time to show; by default the present of a live run, or the start of a recorded one */
@@ -206,7 +213,7 @@ export class AppController implements AppHost {
 
 	leaveRun(): void {
 		this.actions.clear();
-		this.beside.close();
+		this.beside.leave();
 		const session = this.state.current?.state.run.session;
 		if (session !== undefined && this.noteDrafts.hasUnsaved(session))
 			this.notify("note", strings.noteChanges.draftKept(session));
@@ -313,6 +320,7 @@ export class AppController implements AppHost {
 		const latestUs = run.kind === "live" ? undefined : run.virtualUs;
 		const isOtherBranch = position === null && branch !== undefined;
 		await this.openRun(run, isOtherBranch ? undefined : (position?.atUs ?? latestUs));
+		await this.beside.restore(run);
 	}
 
 	async continueSession(session: string): Promise<void> {

@@ -11,7 +11,7 @@ import { attemptToContinue } from "../features/run/state/outdated-session.ts";
 import { tabsOf } from "../features/run/frame/tabs.ts";
 import { RunController } from "../features/run/state/run-controller.ts";
 import type { RunHost } from "../features/run/state/run-host.ts";
-import { isPlaying, shownUs } from "../features/run/state/run-state.ts";
+import { isPlaying, type RunState, shownUs } from "../features/run/state/run-state.ts";
 import type { Contrast } from "../features/start/state/contrasts.ts";
 import { defaultRunRequest, type StartableLab } from "../features/start/state/default-run.ts";
 import type { RunView } from "../state/contract-types.ts";
@@ -28,10 +28,19 @@ interface Recording {
 	readonly done: Promise<void>;
 }
 
+/** A comparison that was on the screen when the user left it. */
+interface LeftComparison {
+	readonly runs: Pair<RunView>;
+	readonly names: Pair<string>;
+	readonly settings: WhatIfSettings | undefined;
+	readonly tab: RunState["tab"];
+}
+
 export class ComparisonController {
 	readonly #app: AppHost;
 	/** Comparisons that stopped a live run, each with the end of the other branch's recording. */
 	readonly #interruptions = new WeakMap<RunComparison, Promise<void>>();
+	#left: readonly LeftComparison[] = [];
 
 	constructor(app: AppHost) {
 		this.#app = app;
@@ -203,6 +212,39 @@ export class ComparisonController {
 		current.panels.showCluster();
 		await app.attempt(app.client.call("runs.toEnd", { runId: other.id }));
 		await current.play();
+	}
+
+	/** Closes the comparison together with its screen, and remembers it for `restore`. */
+	leave(): void {
+		const { beside, runs: known } = this.#app.state;
+		if (beside !== null) {
+			const runs = mapPair(beside.runs, ({ state }) => state.run);
+			const { names, whatIf, current } = beside;
+			const isRestorable = (left: LeftComparison): boolean =>
+				known.some((run) => canAdvance(run) && left.runs.some(({ id }) => id === run.id));
+			this.#left = [
+				{ runs, names, settings: whatIf?.settings, tab: current.state.tab },
+				...this.#left.filter(isRestorable),
+			];
+		}
+		this.close();
+	}
+
+	/** Shows the other side again, if the user has just returned to a live run that was left in a comparison. */
+	async restore(opened: RunView): Promise<void> {
+		const app = this.#app;
+		const left = this.#left.find(({ runs }) => runs.some(({ id }) => id === opened.id));
+		const { current } = app.state;
+		if (left === undefined || current?.id !== opened.id || !canAdvance(opened)) return;
+		this.#left = this.#left.filter((other) => other !== left);
+		const { runs, names, settings, tab } = left;
+		const isFirst = runs[0].id === opened.id;
+		// Its session may have been deleted meanwhile.
+		const other = app.state.runs.find(({ id }) => id === runs[isFirst ? 1 : 0].id);
+		// The second run of "What if?" has ended, so it is repeated.
+		if (settings !== undefined && isFirst) await this.#repeat(current, settings);
+		else if (other !== undefined) await this.#showBeside(current, other, isFirst ? names : [names[1], names[0]]);
+		if (app.state.beside?.current === current) current.panels.showTab(tab);
 	}
 
 	/** The second run of "What if?" would wait for ever for its original, so it ends. */

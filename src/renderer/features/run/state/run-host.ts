@@ -9,7 +9,7 @@ import type { Notice } from "../../../state/notices.ts";
 export interface RunHost {
 	readonly client: LabClient;
 	/** Switches to another run, such as a new branch, and shows `message` as a notice. Never rejects. */
-	show(run: RunView, message: string): Promise<void> | void;
+	show(run: RunView, message: string, options?: { readonly isAboutPause?: boolean | undefined }): Promise<void> | void;
 	/** Shows a notice. With `details.run`, it is removed when that run is no longer shown. */
 	notify(
 		tone: "note" | "warning" | "fault",

@@ -55,6 +55,8 @@ interface Successor {
 	readonly run: RunView;
 	/** The notice to show with it. */
 	readonly message: string;
+	/** The notice is true only until the run plays, or shows another time. */
+	readonly isAboutPause?: boolean;
 	/** Why the command that it started with had no effect. */
 	readonly rejection?: string;
 	readonly undone?: readonly UndoneStep[];
@@ -254,7 +256,7 @@ export class RunCommands {
 		stopReplay();
 		busyIndicator.setOperation(operation);
 		const successor = await attemptToContinue(host, this.#state.run, start());
-		if (successor !== undefined && !this.#isClosed) await host.show(successor.run, successor.message);
+		if (successor !== undefined && !this.#isClosed) await host.show(successor.run, successor.message, successor);
 		busyIndicator.setOperation(null);
 		const commands = shown();
 		if (successor === undefined || commands === undefined || commands.#id !== successor.run.id) return undefined;
@@ -309,7 +311,7 @@ export class RunCommands {
 	async #continue({ session, branch, virtualUs }: RunView): Promise<Successor> {
 		const request = { session, branch, speed: this.#state.speed, startPaused: true };
 		const { run } = await this.#dependencies.host.client.call("runs.continue", request);
-		return { run, message: labels.continued(virtualUs) };
+		return { run, message: labels.continued(virtualUs), isAboutPause: true };
 	}
 
 	async #stop(): Promise<void> {
