@@ -2,7 +2,7 @@
 import { utimesSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
-import type { DesktopCapabilities } from "../../src/main/lab-service/transfers/host-capabilities.ts";
+import type { DesktopHost } from "../../src/main/lab-service/transfers/host-capabilities.ts";
 import { startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
@@ -33,8 +33,8 @@ test("notes are found as soon as they are written, in live and ended runs, and o
 test("a session is found by the names under which it was saved and exported, also after it is renamed", async () => {
 	const folder = new TempFolder();
 	const paths = [folder.file("homework.quorate"), folder.file("for the tutor.quorate")];
-	const desktop = { showSaveDialog: async () => paths.shift(), onDocumentUsed() {}, onSaved() {} };
-	lab = testLab(undefined, { desktop: desktop as unknown as DesktopCapabilities });
+	const desktop = { showSaveDialog: async () => paths.shift(), onDocumentUsed() {}, onFileSaved() {} };
+	lab = testLab(undefined, { desktop: desktop as unknown as DesktopHost });
 	const client = lab.connectClient();
 	await client.call("runs.stop", { runId: (await start(client, "first")).id });
 	await client.call("files.saveSession", { session: "first", isSaveAs: true });

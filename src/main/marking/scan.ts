@@ -192,7 +192,7 @@ class Scanner implements Scan {
 			if (isFatal(error)) throw error;
 			this.#add(location, {
 				kind: "unreadable",
-				reason: `This file cannot be opened: ${describeReadError(error)}.`,
+				reason: `This file cannot be opened: ${sanitiseText((error as Error).message)}.`,
 			});
 		}
 	}
@@ -228,7 +228,7 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 			);
 	} catch (error) {
 		if (isFatal(error)) throw error;
-		throw new QuorateError("usage", `${input} cannot be opened: ${describeReadError(error)}`, {
+		throw new QuorateError("usage", `${input} cannot be opened: ${sanitiseText((error as Error).message)}`, {
 			advice: "Download it again, or unpack it yourself.",
 		});
 	}
@@ -247,12 +247,4 @@ export async function extractScannedFile(
 		path = target;
 	}
 	return path;
-}
-
-/** Without the words of the system or of a library. */
-function describeReadError(error: unknown): string {
-	if (error instanceof QuorateError) return sanitiseText(error.message);
-	const { syscall, code } = error as NodeJS.ErrnoException;
-	if (syscall === undefined) return "it is incomplete or damaged";
-	return code === "ENOENT" ? "it does not exist" : `the system cannot read it (${code})`;
 }

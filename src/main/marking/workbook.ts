@@ -90,10 +90,14 @@ export async function readWorkbook(bytes: Uint8Array, fileName: string): Promise
 		return sheets.map(({ sheet, data }) => ({ name: sheet, table: data.map((row) => row.map(cellText)) }));
 	} catch (error) {
 		if (error instanceof QuorateError) throw error;
-		throw new QuorateError("usage", `${fileName} cannot be read as an Excel workbook: it is incomplete or damaged`, {
-			advice,
-			cause: error,
-		});
+		throw new QuorateError(
+			"usage",
+			`${fileName} cannot be read as an Excel workbook: it is damaged, or has another format`,
+			{
+				advice,
+				cause: error,
+			},
+		);
 	}
 }
 

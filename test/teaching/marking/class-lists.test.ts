@@ -83,6 +83,11 @@ describe("a workbook", () => {
 		["is truncated", () => buildWorkbook({ A: listRows }).subarray(0, 200), "cannot be read as an Excel workbook"],
 		["is another archive", () => zipSync({ "content.xml": strToU8("<a/>") }), "another format"],
 		["is OpenDocument", () => zipSync({ mimetype: strToU8(odsType) }, { level: 0 }), "(.ods)"],
+		[
+			"has an open quotation mark",
+			() => strToU8('name,number\n"Ana,1'),
+			/quotation mark is misplaced or missing, near line 2$/,
+		],
 		["is a web page", () => strToU8("<html><table><tr><td>Ana Ruiz"), "is a web page"],
 		["has the old format", () => Buffer.from("d0cf11e0a1b11ae1", "hex"), "(.xls)"],
 	])("is refused if it %s", async (_, build, message) => {
