@@ -153,12 +153,16 @@ test("the search finds a session by a note, and opens it at that note", async ()
 	const note = { session, branch: 0, eventIndex: -1, pin: { atUs: 400_000, node: -1 } };
 	await fixture.client.call("notes.add", { ...note, text: "Here the <b>zebra</b> takes over" });
 	await page.locator(".recent .session").waitFor();
+	await page.getByRole("searchbox").fill("takes over");
+	await page.getByRole("heading", { name: "More lessons and labs" }).waitFor();
+	const row = (await page.locator(".found .session").boundingBox())!;
+	expect(row.y + row.height).toBeLessThan(720);
 	await page.getByRole("searchbox").fill("Zebra takes");
 	await page
 		.getByRole("navigation", { name: "Search results" })
 		.getByText("Here the <b>zebra</b> takes over")
 		.waitFor();
-	expect(await page.locator("search [role=status]").textContent()).toBe("1 result");
+	await page.locator("search [role=status]", { hasText: /^1 result$/ }).waitFor();
 	expect(await driver.axe()).toEqual([]);
 	for (const key of ["ArrowDown", "Enter"]) await keyboard.press(key);
 	await page.locator(".side").getByText("Here the <b>zebra</b> takes over").waitFor();

@@ -64,6 +64,6 @@ test("a dialog keeps its text while the connection is lost, and still does its w
 	expect(await field.inputValue()).toBe("Outage on Monday");
 	await field.press("Enter");
 	network.repair();
-	await page.locator(".session-name", { hasText: "Outage on Monday" }).waitFor();
+	await page.locator(".session .session-name", { hasText: "Outage on Monday" }).waitFor();
 	expect(await page.locator(".connection-status").count()).toBe(0);
 });

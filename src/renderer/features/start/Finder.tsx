@@ -84,6 +84,7 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 	const { found, isSearching } = useSessionSearch(filter.query);
 	const count = (hits?.length ?? 0) + found.length;
 	const summary = count === 0 && isSearching ? labels.searching : labels.found(count);
+	const firstCount = found.length > 0 ? resultsAboveSessions : (hits?.length ?? 0);
 	const openFirst = (): void => {
 		if (hits?.[0] !== undefined) openEntry(app, hits[0].item);
 		else if (found[0] !== undefined && !isSearching) void openFoundSession(app, found[0].hit);
@@ -157,23 +158,31 @@ export function Finder({ filter, onFilter, children }: FinderProps): ReactElemen
 							</li>
 						</ul>
 					)}
-					{hits.length > 0 && (
-						<ul className="rows">
-							{hits.map((hit) => (
-								<ResultRow key={`${hit.item.kind} ${hit.item.id}`} {...hit} />
-							))}
-						</ul>
-					)}
+					<ResultRows hits={hits.slice(0, firstCount)} />
 					{found.length > 0 && <FoundSessions found={found} />}
+					{hits.length > firstCount && <h2>{labels.otherResults}</h2>}
+					<ResultRows hits={hits.slice(firstCount)} />
 				</nav>
 			)}
 		</>
 	);
 }
 
-const sessionsPageSize = 10;
+/** Sessions arrive later, so the best of the other results come first. These few still leave the sessions in view. */
+const resultsAboveSessions = 2;
+const sessionsPageSize = 5;
 
-/** They come last, because they arrive later, and no row may move under the pointer. */
+function ResultRows({ hits }: { readonly hits: readonly SearchHit<Entry>[] }): ReactElement | null {
+	if (hits.length === 0) return null;
+	return (
+		<ul className="rows">
+			{hits.map((hit) => (
+				<ResultRow key={`${hit.item.kind} ${hit.item.id}`} {...hit} />
+			))}
+		</ul>
+	);
+}
+
 function FoundSessions({ found }: { readonly found: readonly FoundSession[] }): ReactElement {
 	const [visibleCount, setVisibleCount] = useState(sessionsPageSize);
 	return (

@@ -127,7 +127,9 @@ export function SessionRow({
 			>
 				<Thumbnail content={content} />
 				<span className="session-text">
-					<span className="session-name">{session}</span>
+					<span className="session-name" title={isShort ? session : undefined}>
+						{session}
+					</span>
 					{content === null ? (
 						<span className="session-facts">
 							<span className="tone-bad">{problem?.message}</span>

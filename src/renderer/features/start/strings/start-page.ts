@@ -7,6 +7,7 @@ export const startPageStrings = {
 		about: "Quorate simulates distributed systems, so that you can run them, break them and see why they fail.",
 		search: "Search lessons, labs and sessions",
 		searching: "Searching your sessions…",
+		otherResults: "More lessons and labs",
 		savedAs: "Saved as",
 		note: "Note:",
 		results: "Search results",
