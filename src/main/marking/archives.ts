@@ -24,6 +24,12 @@ function decodeEntryName({ generalPurposeBitFlag, fileNameRaw, extraFields }: En
 	);
 }
 
+/** Replaces the words of the ZIP library. The errors of the system, such as a full disk, stay. */
+function rethrowAsDamage(cause: NodeJS.ErrnoException): never {
+	if (cause.syscall !== undefined) throw cause;
+	throw new Error("it is incomplete, damaged, or packed in a way that Quorate cannot read", { cause });
+}
+
 /**
  * Passes the archive's files, without folders, to `use`.
  * @throws Error if the archive is damaged or has too many entries
@@ -33,21 +39,24 @@ export async function withArchive<Result>(
 	entriesMax: number,
 	use: (entries: readonly ArchiveEntry[]) => Promise<Result>,
 ): Promise<Result> {
-	const zip = await yauzl.openPromise(path, {
-		lazyEntries: true,
-		autoClose: false,
-		decodeStrings: false,
-		validateEntrySizes: true,
-	});
+	const zip = await yauzl
+		.openPromise(path, {
+			lazyEntries: true,
+			autoClose: false,
+			decodeStrings: false,
+			validateEntrySizes: true,
+		})
+		.catch(rethrowAsDamage);
 	try {
 		if (zip.entryCount > entriesMax)
 			throw new Error(`it has ${zip.entryCount} entries, and the limit is ${entriesMax}`);
 		const entries: ArchiveEntry[] = [];
-		for await (const entry of zip.eachEntry()) {
+		for (const entry of await Array.fromAsync(zip.eachEntry()).catch(rethrowAsDamage)) {
 			const name = decodeEntryName(entry);
 			const extract = async (target: string): Promise<void> => {
 				if (entry.isEncrypted()) throw new Error("it needs a password");
-				await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(target));
+				const stream = await zip.openReadStreamPromise(entry).catch(rethrowAsDamage);
+				await pipeline(stream, createWriteStream(target)).catch(rethrowAsDamage);
 			};
 			if (!name.endsWith("/"))
 				entries.push({
