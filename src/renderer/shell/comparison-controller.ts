@@ -8,7 +8,6 @@ import { RunComparison } from "../features/run/state/comparison/run-comparison.t
 import { mapPair, type Pair } from "../features/run/state/comparison/run-differences.ts";
 import type { WhatIfSettings } from "../features/run/state/comparison/what-if.ts";
 import { attemptToContinue } from "../features/run/state/outdated-session.ts";
-import { tabsOf } from "../features/run/frame/tabs.ts";
 import { RunController } from "../features/run/state/run-controller.ts";
 import type { RunHost } from "../features/run/state/run-host.ts";
 import { isPlaying, type RunState, shownUs } from "../features/run/state/run-state.ts";
@@ -348,7 +347,8 @@ export class ComparisonController {
 		this.close();
 		// A story closes no sooner, or the second click of a double click would hit whatever was behind its button.
 		this.#app.store.set({ beside: new RunComparison([current, other], names, settings), dialog: null });
-		if (!tabsOf(current, current.state).includes(current.state.tab)) current.panels.showCluster();
+		// The only tab that a comparison lacks.
+		if (current.state.tab === "branches") current.panels.showCluster();
 		return true;
 	}
 }
