@@ -1,4 +1,4 @@
-/** Tells the outcome of each line that a user types. Pure. */
+/** Tells the outcome of each line that a user types, unless the shell refused it as a mistake. Pure. */
 
 import type { CommandOwner } from "../../shared/command/command-owners.ts";
 import type { FactValue } from "../../shared/fact.ts";
@@ -36,11 +36,11 @@ const failure: Ending = {
 	label: "failed",
 };
 
-/** In a Unix shell, neither a mistake nor Ctrl+C is a failure. */
+/** In a Unix shell, neither a lack of space nor Ctrl+C is a failure. */
 function endingOf({ ok, state, status }: FactValue<typeof lineTyped>): Ending {
 	if (state === "done" && status !== undefined)
 		return { ...success, verb: `ended with exit status ${status}`, label: `exit ${status}` };
-	if (state === "refused") return { ...success, importance: "minor", verb: "was refused", label: "refused" };
+	if (state === "refused") return { ...success, verb: "was refused", label: "refused" };
 	if (state === "interrupted") return { ...success, verb: "was stopped by the user", label: "stopped" };
 	return ok ? success : failure;
 }
@@ -88,6 +88,8 @@ export const shellNarrator: Narrator = {
 				if (routineOutcomes.get(`${node} ${line}`) === ok) return;
 				routineOutcomes.set(`${node} ${line}`, ok);
 			}
+			// A mistyped line says nothing about the cluster, but a full disk does.
+			if (state === "refused" && fact.isFull !== true) return;
 			const duration = typedUs === undefined ? "" : ` after ${formatAccountDuration(atUs - typedUs)}`;
 			const { verb, label, ...ending } = endingOf(fact);
 			// The first line of a result only repeats the command.
