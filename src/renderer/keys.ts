@@ -64,7 +64,7 @@ function onPageKey(app: AppController, event: KeyboardEvent): void {
 	if (
 		action === undefined ||
 		event.repeat ||
-		pageStepOf(event, ".overview, .overview *, .watch-panel, .watch-stops") === null
+		pageStepOf(event, ".overview, .overview *, .turning-points, .turning-points *, .watch-panel, .watch-stops") === null
 	)
 		return;
 	if (runWindowAction(app, action)) event.preventDefault();

@@ -158,6 +158,12 @@ export function formatAccountTime(us: number): string {
 	return `${(Math.floor((us * 10) / unitUs) / 10).toFixed(1)} ${name}`;
 }
 
+/** As `formatAccountTime`, but rounded to tenths like the clock: `6.3 s`. */
+export function formatTenths(us: number): string {
+	const tenthUs = usPerSecond / 10;
+	return formatAccountTime(us < longTimeUsMin ? Math.round(us / tenthUs) * tenthUs : us);
+}
+
 /** As `formatAccountTime`, but more precise if a different one of `othersUs` would read the same: `0.0005 s`. */
 export function formatTimeAmong(us: number, othersUs: readonly number[]): string {
 	const text = formatAccountTime(us);

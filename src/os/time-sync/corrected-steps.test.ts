@@ -1,4 +1,4 @@
-/** The Overview lists a clock step only until synchronisation has corrected it. */
+/** The summary lists a clock step only until synchronisation has corrected it. */
 import { expect, test } from "vitest";
 import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { listActiveFaults } from "../../shared/health/active-faults.ts";

@@ -23,5 +23,6 @@ export function LinePlot(chart: LineChart): ReactElement {
 		frameScheduler.wake();
 	}, [chart, scale]);
 	// The height is reserved before the first paint, so that the content below does not move.
-	return <div ref={containerRef} style={{ height: Math.round(chart.heightPx * scale) }} aria-hidden="true" />;
+	const height = chart.heightPx === undefined ? "100%" : Math.round(chart.heightPx * scale);
+	return <div ref={containerRef} style={{ height }} aria-hidden="true" />;
 }

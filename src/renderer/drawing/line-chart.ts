@@ -33,7 +33,8 @@ export interface LineChart {
 	readonly xText: (x: number, step: number) => string;
 	/** Allowed distances between x ticks, ascending. Default: whole numbers. */
 	readonly xSteps?: readonly number[];
-	readonly heightPx: number;
+	/** Default: the chart is as high as its parent. */
+	readonly heightPx?: number;
 	/** A horizontal dashed threshold line, always within the y range. */
 	readonly limit?: number;
 	/** The y axis extends at least to this value. Default: 1. */
@@ -150,10 +151,10 @@ function toPlotSeries({ name, dash, isFilled, isStepped }: Curve, stroke: string
 	return line;
 }
 
-const emptyChart: ScaledChart = { xs: [], curves: [], text: String, xText: String, heightPx: 0, scale: 1 };
+const emptyChart: ScaledChart = { xs: [], curves: [], text: String, xText: String, scale: 1 };
 
 /**
- * Draws a chart at its container's width. Reuses the plot for new data, and defers repaints while it is scrolled out of
+ * Draws a chart at its container's size. Reuses the plot for new data, and defers repaints while it is scrolled out of
  * view.
  */
 export class LineChartPainter implements Drawing {
@@ -163,6 +164,7 @@ export class LineChartPainter implements Drawing {
 	/** Serialised on demand, because views pass equal content in new objects. */
 	#contentKey: string | null = null;
 	#widthPx = 0;
+	#heightPx = 0;
 	#isVisible = true;
 	#painted: {
 		readonly plot: uPlot;
@@ -177,6 +179,7 @@ export class LineChartPainter implements Drawing {
 		this.#observers = [
 			new ResizeObserver(() => {
 				this.#widthPx = container.clientWidth;
+				this.#heightPx = container.clientHeight;
 				onChange();
 			}),
 			new IntersectionObserver((entries) => {
@@ -200,14 +203,15 @@ export class LineChartPainter implements Drawing {
 		const painted = this.#painted;
 		if (this.#widthPx === 0) return false;
 		if (painted === null) return "soon";
-		if (painted.plot.width !== this.#widthPx || painted.palette !== readPalette()) return "now";
+		const isResized = painted.plot.width !== this.#widthPx || painted.plot.height !== this.#heightPx;
+		if (isResized || painted.palette !== readPalette()) return "now";
 		return this.#isVisible && painted.contentKey !== this.#readContentKey() && "soon";
 	}
 
 	paint(): void {
-		const { xs, curves, heightPx, scale } = this.#chart;
+		const { xs, curves } = this.#chart;
 		const data = [[...xs], ...curves.map(({ values }) => [...values])] as unknown as uPlot.AlignedData;
-		const size = { width: this.#widthPx, height: Math.round(heightPx * scale) };
+		const size = { width: this.#widthPx, height: this.#heightPx };
 		const palette = readPalette();
 		const styleKey = styleKeyOf(this.#chart);
 		let plot = this.#painted?.plot;

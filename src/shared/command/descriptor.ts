@@ -47,7 +47,7 @@ export interface CommandDescriptor<T extends TargetKind, Arguments, Events exten
 	readonly grammar: Grammar<TypedTargets[T], Arguments>;
 	/** How `for 2s` ends the fault; null if the command cannot have a duration. */
 	readonly inverse: Inverse<T, Arguments> | null;
-	/** How the Overview finds the fault while it lasts. Every command with an inverse needs it. */
+	/** How the window finds the fault while it lasts. Every command with an inverse needs it. */
 	readonly active?: FaultFinders<Arguments>;
 	/** Unset if a node accepts the command in any status but `off`. */
 	readonly precondition?: Precondition;

@@ -1,4 +1,4 @@
-/** The work of a run over time, as the Overview draws it. Pure. */
+/** The work of a run over time, as the window draws it. Pure. */
 import { oneLine } from "../events/preview.ts";
 import { type Health, stepsMax, type WorkRow } from "./health.ts";
 import type { WorkKind } from "./work.ts";

@@ -1,6 +1,6 @@
 /**
  * The account of a run: its turning points in plain sentences. `TurningPointFold` collects occurrences from the log,
- * and `turningPointsAt` turns those up to a time into the lines that the Overview, the report and the timeline show.
+ * and `turningPointsAt` turns those up to a time into the lines that the window, the report and the timeline show.
  * It says only what was observed, and names no causes. Pure.
  */
 import type { CommandOwner } from "../command/command-owners.ts";

@@ -51,7 +51,7 @@ test("no side panel has axe violations while a node is selected", async () => {
 	await startWithCrash();
 	await driver.showPanel("Nodes");
 	await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).click();
-	for (const panel of ["Overview", "Nodes", "Events", "Inspect", "Checks", "Notes", "Guide"]) {
+	for (const panel of ["Turning points", "Nodes", "All events", "Inspect", "Checks", "Notes", "Guide"]) {
 		await driver.showPanel(panel);
 		await expectAccessible(panel);
 	}

@@ -52,7 +52,7 @@ test("five Raft servers in two regions, with a partition and a check, are built 
 	await user.click("Run the lab");
 	await driver.page.getByText("Run finished.").first().waitFor();
 	await driver.page.getByText("4 checks passed").filter({ visible: true }).first().waitFor();
-	await driver.showPanel("Overview");
+	await driver.showView("Turning points");
 	expect(await driver.pageText()).toMatch(/a partition separated raft-1 and raft-2 from/i);
 	expect(user.actions.length, user.actions.join("\n")).toBeLessThanOrEqual(25);
 

@@ -14,7 +14,7 @@ async function runToEnd(user: CountingUser): Promise<string> {
 		.getByText(/^\d checks? (passed|failed)$/)
 		.first()
 		.waitFor();
-	await driver.showPanel("Overview");
+	await driver.showView("Turning points");
 	return driver.pageText();
 }
 

@@ -30,10 +30,10 @@ describe("with a session of another echo service", () => {
 		await expect.poll(() => dialog.textContent()).toMatch(/Größe\?.*Käse\?/s);
 	});
 
-	test("the overview offers to run it again, in place of the cause of a failed check", async () => {
+	test("Events offers to run it again, in place of the cause of a failed check", async () => {
 		await fixture.openSession("failed");
 		await driver.keyboard.press("End");
-		await driver.showPanel("Overview");
+		await driver.showView("Turning points");
 		const note = driver.page.getByRole("status").filter({ hasText: "cannot find the cause" });
 		await note.waitFor();
 		await note.getByRole("button", { name: "Run again with this version" }).click();

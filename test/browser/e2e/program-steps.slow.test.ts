@@ -47,7 +47,7 @@ test("a student follows a message from step to step, and reads the whole error o
 		.first()
 		.waitFor();
 	expect(await driver.pageText()).not.toContain("program.message");
-	await page.getByLabel("Search events").fill("kind=nodeCrashed");
+	await page.getByLabel("Search all events").fill("kind=nodeCrashed");
 	await page.getByRole("option", { name: /n3 crashed/ }).click();
 	expect(await page.locator(".events-error").innerText()).toMatch(
 		/^share\.js:6: Error: three is too many\nwhile handling share from n1/,

@@ -16,7 +16,7 @@ import { showSession } from "./declared-run.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
 
 const viewsFolder = join(rootDirectory, "src/renderer/views");
-const viewSelector = ".service-view[data-state=active]";
+const viewSelector = ".service-view";
 
 const sampledViews = sample(
 	viewCases.map(({ view }) => view),

@@ -53,8 +53,8 @@ test("the causes of an outage are found", async () => {
 	await driver.runUntil("2s");
 	await driver.command("crash server-3");
 	await driver.runUntil("3500ms");
-	await driver.showPanel("Overview");
-	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
+	await driver.showView("Turning points");
+	await driver.button("Causes Both faults were needed for the outage").waitFor();
 });
 
 test("an exercise is found by a search and tested, and its code survives a reload", async () => {

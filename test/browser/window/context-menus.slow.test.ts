@@ -74,7 +74,8 @@ test('"Show events" lists only the events of the selected node', async () => {
 	expect(await driver.page.locator("#event-search").inputValue()).toBe("node=web-4 ");
 	await driver.page.locator(".event-row").first().waitFor();
 	await expect.poll(() => driver.page.locator(".event-row", { hasNotText: "web-4" }).count(), eventually).toBe(0);
-	await driver.page.locator(".events-bar", { hasText: /^[1-9]\d* of [\d,]+ events match$/ }).waitFor();
+	await driver.button("Clear the search").click();
+	await driver.page.locator(".event-row", { hasNotText: "web-4" }).first().waitFor();
 });
 
 test("a link's context menu holds its messages, cuts and heals it, and sets its loss and latency", async () => {

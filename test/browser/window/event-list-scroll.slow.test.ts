@@ -21,7 +21,7 @@ function isCurrentEventVisible(): boolean {
 		};
 	}
 	const { document } = globalThis as unknown as BrowserGlobals;
-	const listBox = document.querySelector(".events .listbox")?.getBoundingClientRect();
+	const listBox = document.querySelector(".event-list .listbox")?.getBoundingClientRect();
 	if (listBox === undefined) return false;
 	const rows = [...document.querySelectorAll(".event-row")].sort(
 		(a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top,

@@ -88,7 +88,7 @@ test("a failed check links to its event, which is highlighted in the service vie
 	await driver.button("Go to this time").click();
 	await driver.page.locator(".inspect-event").waitFor();
 	await driver.showPanel("Clocks");
-	const view = driver.page.locator(".service-view[data-state=active]");
+	const view = driver.page.locator(".service-view");
 	await view.locator(".view-cone", { hasText: "causes" }).waitFor();
 	for (const side of ["past", "self"]) await view.locator(`.cone-${side}`).first().waitFor();
 	expect(await driver.axe()).toEqual([]);
@@ -115,7 +115,7 @@ test("a history that is not linearizable is drawn, and stays when a click on a b
 test("new effects of the selected event are highlighted as the run continues", async () => {
 	await openRun({ lab: "mutual-exclusion", time: "300ms" });
 	await driver.showPanel("Mutual exclusion");
-	const view = driver.page.locator(".service-view[data-state=active]");
+	const view = driver.page.locator(".service-view");
 	// Wait for the view, which renders after the clock and may replace the element about to be clicked.
 	const renderedView = view.locator("[aria-busy=false]");
 	await renderedView.waitFor();

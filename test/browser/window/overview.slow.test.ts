@@ -1,4 +1,4 @@
-/** The wiring of the Overview and the status sentence. Their wording is tested in test/simulator/pictures/status*. */
+/** The wiring of the faults, their causes and the status sentence. Their wording is tested in test/simulator/pictures/status*. */
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
@@ -9,13 +9,17 @@ const { driver, openRun } = setUpWindow();
 const status = (text: RegExp): Locator => driver.page.locator(".status-sentence", { hasText: text });
 const card = (text: RegExp): Locator =>
 	driver.page.locator(".fault-card", { has: driver.page.locator("h3", { hasText: text }) });
-const repairOf = (text: RegExp): Locator => card(text).getByRole("button", { name: /^Repair/ });
+const faultRows = (): Locator => driver.page.locator(".run-summary .fault-row");
+const repairOf = (text: RegExp): Locator =>
+	faultRows()
+		.filter({ hasText: text })
+		.getByRole("button", { name: /^Repair/ });
 
-test("the Overview repairs faults in the present and in the past and leads to events", async () => {
+test("the summary repairs faults in the present and in the past, to which a turning point leads", async () => {
 	const { page } = driver;
 	const entry = (text: RegExp): Locator => page.locator(".turning-point", { hasText: text });
 	await openRun({ lab: "ping" });
-	await driver.showDetails();
+	await driver.showView("Turning points");
 	await status(/^Ready: press Play/).waitFor();
 	await driver.runUntil("100ms");
 	await page.getByText(/^No faults yet/).waitFor();
@@ -26,8 +30,8 @@ test("the Overview repairs faults in the present and in the past and leads to ev
 	await repairOf(/clock/).dblclick();
 	await entry(/server-1 was reset/).waitFor();
 	await expect
-		.poll(() => page.locator(".fault-card h3").allTextContents(), eventually)
-		.toEqual(["client-1 was paused"]);
+		.poll(() => faultRows().allTextContents(), eventually)
+		.toEqual([expect.stringMatching(/client-1 is paused/)]);
 	await driver.runUntil("300ms");
 
 	await entry(/jumped 2 s ahead/).click();
@@ -42,13 +46,13 @@ test("the Overview repairs faults in the present and in the past and leads to ev
 	await page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await entry(/client-1 resumed/).waitFor();
 	await repairOf(/clock/).click();
-	await page.getByRole("region", { name: "Faults", exact: true }).waitFor({ state: "detached" });
+	await faultRows().waitFor({ state: "detached" });
 });
 
 test("an outage of Raft names the faults that were needed, and runs without one of them", async () => {
 	const { page } = driver;
 	await openRun({ lab: "leader-election", parameters: { think: "200ms" }, time: "1s" });
-	await driver.showDetails();
+	await driver.showView("Turning points");
 	await status(/^Working/).waitFor();
 	await driver.command("cut server-1 server-2");
 	await driver.command("partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}");
@@ -58,6 +62,7 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 
 	// No request is late yet, so the missing leader is only a reason.
 	await status(/^Not working: a leader needs 3 of/).waitFor();
+	await driver.button("Causes Both faults were needed for the problem").click();
 	await page.getByRole("heading", { name: "Both faults were needed for the problem" }).waitFor();
 	await driver.runUntil("3500ms");
 	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
@@ -80,19 +85,19 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 	await driver.runUntil("3600ms");
 });
 
-test("the Overview counts the work up to the displayed time, and the time bar names a reason", async () => {
+test("Charts counts the work up to the displayed time, and the time bar names a reason", async () => {
 	const { page } = driver;
 	const chart = (name: RegExp): Locator => page.getByRole("region", { name: "Work so far" }).getByRole("img", { name });
 	const slider = page.getByRole("slider", { name: "Time in the run" });
 	await openRun({ lab: "leader-election", freePlay: true, commands: ["4s crash server-*"], time: "8s" });
-	await driver.showPanel("Overview");
+	await driver.showView("Charts");
 	await chart(/^requests: [1-9]\d* served between .* waiting \(\d+ overdue\)/).waitFor();
 	await expect
 		.poll(() => slider.getAttribute("aria-description"), eventually)
 		.toContain("since 4.0 s: there is no leader");
 	expect(await driver.axe()).toEqual([]);
 
-	await page.locator(".fault-origin").first().click();
+	await slider.fill("4000000");
 	await chart(/^requests: [1-9]\d* served [^;]*; 0 failed; \d+ waiting$/).waitFor();
 });
 
@@ -110,7 +115,8 @@ test("a link of a chain goes to its time, and the chain stays until the user goe
 	const { page } = driver;
 	await driver.start("tickets", "Start paused");
 	await driver.runUntil("4900ms");
-	await driver.showDetails();
+	await driver.showView("Turning points");
+	await driver.button(/^Causes/).click();
 	await driver.button("What followed").first().click();
 	const link = page.locator(".fault-card .fault-effect", { hasText: /“ticket\?” messages .* were lost/ });
 
@@ -128,7 +134,6 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	const { page } = driver;
 	const title = (name: RegExp): Locator => page.locator(".story").getByRole("heading", { name });
 	await openRun({ lab: "front-door", freePlay: true, commands: ["5s crash web-2 web-3 web-4"], time: "8s" });
-	await driver.showPanel("Overview");
 	await driver.button("Show why").dblclick();
 	await title(/^Why this visit failed/).waitFor();
 	await driver.clockAt(/00:0[56]\./).waitFor();
@@ -138,7 +143,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 	// Nothing has failed yet at the first arrow, but the cause stays.
 	await driver.button("Step through").click();
 	await page.locator('.story [aria-current="step"]').waitFor();
-	await page.getByRole("button", { name: /^Checks: .*OK so far/ }).waitFor();
+	await page.locator(".status-sentence", { hasNotText: "Check failed" }).waitFor();
 	await card(/crashed/).waitFor();
 	await driver.button("Follow one that worked").click();
 	await title(/^The path of/).waitFor();
@@ -183,8 +188,7 @@ test("a reload during a story returns to the time that the user had left", async
 test("a row of Requests is drawn without moving the clock, and the lab's own action can be followed", async () => {
 	const { page } = driver;
 	await openRun({ lab: "leader-election", freePlay: true, time: "4s" });
-	await driver.showPanel("Overview");
-	await driver.button("Requests").click();
+	await driver.showView("Requests");
 	await page.locator(".request").last().click();
 	await page.locator(".story").waitFor();
 	await page.locator(".waterfall").waitFor();
@@ -192,6 +196,7 @@ test("a row of Requests is drawn without moving the clock, and the lab's own act
 	await driver.button("Hide the path").click();
 	await page.locator(".story").waitFor({ state: "detached" });
 
+	await driver.showView("Cluster");
 	await driver.button("Write a value").click();
 	await driver.button("Play").click();
 	await page.locator(".notice").getByRole("button", { name: "Follow" }).click();

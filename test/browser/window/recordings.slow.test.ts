@@ -109,14 +109,14 @@ test("events are searched by node, kind and text; an invalid query shows an erro
 	await driver.keyboard.press("End");
 	await driver.keyboard.press("Control+f");
 	const field = driver.page.locator("#event-search");
-	const bar = driver.page.locator(".events-bar");
-	await bar.filter({ hasText: /[\d,]+ events$/ }).waitFor();
+	await driver.page.locator("#event-search:focus").waitFor();
 	await driver.keyboard.type("node=web-3 kind=message text~/http\\.request/");
-	await bar.filter({ hasText: /^([\d,]+ of [\d,]+ events match|first [\d,]+ matches)$/ }).waitFor();
 	const rows = driver.page.locator(".event-row");
-	await rows.first().waitFor();
-	await expect.poll(() => rows.filter({ hasNotText: "web-3" }).count(), eventually).toBe(0);
-	expect(await rows.filter({ hasNotText: "http.request" }).count()).toBe(0);
+	const areAllMatches = async (): Promise<boolean> => {
+		const texts = await rows.allTextContents();
+		return texts.length > 0 && texts.every((text) => text.includes("web-3") && text.includes("http.request"));
+	};
+	await expect.poll(areAllMatches, eventually).toBe(true);
 	await field.fill("node=web-3 kind=message text~/503/");
 	await driver.page.getByText("No matching events").waitFor();
 	await field.fill("text~/(/");

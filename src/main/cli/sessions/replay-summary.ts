@@ -1,4 +1,4 @@
-/** `quorate replay --summary`: prints the account that the window's Overview shows. */
+/** `quorate replay --summary`: prints the turning points that the window shows. */
 
 import { checkStatusLabels } from "../../../shared/check/result.ts";
 import { QuorateError } from "../../../shared/errors.ts";

@@ -6,7 +6,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { Checks } from "../run/panels/Checks.tsx";
 import { ClockPanel } from "../run/panels/clock/ClockPanel.tsx";
-import { Events } from "../run/panels/Events.tsx";
+import { SearchableEvents } from "../run/panels/events/EventList.tsx";
 import { Inspector } from "../run/panels/inspect/Inspector.tsx";
 import type { OpenSource } from "../run/panels/program/CrashError.tsx";
 import { ProgramLog } from "../run/panels/program/ProgramLog.tsx";
@@ -104,7 +104,7 @@ function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }
 		case "log":
 			return <ProgramLog key={id} onOpenSource={openSource} />;
 		case "inspect":
-			if (showsEvents) return <Events key={id} />;
+			if (showsEvents) return <SearchableEvents key={id} />;
 			return clockNode === null ? <Inspector /> : <ClockPanel key={clockNode} node={clockNode} />;
 	}
 }

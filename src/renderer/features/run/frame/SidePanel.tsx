@@ -8,7 +8,7 @@ import { strings } from "../../../strings.ts";
 import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/notes/Notes.tsx";
 import { WatchPanel } from "../panels/notes/WatchPanel.tsx";
-import { Overview } from "../panels/overview/Overview.tsx";
+import { Why } from "../panels/overview/Why.tsx";
 import { ClockSummary, Summary, SummaryFoot } from "../panels/summary/Summary.tsx";
 import type { SideView } from "../state/run-state.ts";
 import { useClockNode } from "../tools/use-tool.ts";
@@ -67,7 +67,7 @@ function OpenedPanel({ side }: { readonly side: Exclude<SideView, "home"> }): Re
 		return (
 			<div className="side">
 				<div className="panel">
-					<Overview isCausesOnly />
+					<Why />
 				</div>
 			</div>
 		);

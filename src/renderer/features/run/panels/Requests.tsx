@@ -9,7 +9,9 @@ import { formatShortDuration } from "../../../../shared/time-text.ts";
 import { ConeSign } from "../../../parts/ConeSign.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import type { ArrowView, SpanView, TraceSummary } from "../../../state/contract-types.ts";
+import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import type { RunController } from "../state/run-controller.ts";
 import { coneSideOfWork, isPlaying, shownUs } from "../state/run-state.ts";
 import { type Extent, layOutRequest } from "./span-tree.ts";
 
@@ -34,6 +36,12 @@ interface TraceList {
 	readonly count: number;
 }
 
+/** The request that the cluster shows, which keeps its row selected while the user is in another tab. */
+function followedTrace({ story }: RunController): Pick<TraceSummary, "traceNode" | "traceSequence"> | null {
+	const subject = story.store.get().open?.subject;
+	return subject?.kind === "span" ? { traceNode: subject.node, traceSequence: subject.sequence } : null;
+}
+
 export function Requests(): ReactElement {
 	const run = useRun();
 	// During play, round down to half a second of simulation time, so that not every snapshot triggers a query.
@@ -43,7 +51,7 @@ export function Requests(): ReactElement {
 	const [order, setOrder] = useState<TraceOrder>("latest");
 	const [list, setList] = useState<TraceList>({ order, traces: [], count: 0 });
 	const { traces } = list;
-	const [selected, setSelected] = useState<TraceSummary | null>(null);
+	const [selected, setSelected] = useState(() => followedTrace(run));
 	const [detail, setDetail] = useState<TraceDetail | null>(null);
 	useEffect(() => {
 		const abortController = new AbortController();
@@ -122,7 +130,9 @@ function formatRequestCount({ order, traces, count }: TraceList): string {
 }
 
 function Waterfall({ spans, messages, asOfUs }: TraceDetail): ReactElement {
-	const { plan, inspect } = usePlanAndInspect();
+	const { plan, panels, selection, story, sharedRange } = useRun();
+	const inspect = (index: number): void => selection.inspect({ kind: "event", index });
+	const isDrawn = useStore(story.store, ({ open }) => open !== null) && sharedRange === null;
 	const causality = useRunState((state) => state.causality);
 	const [root] = spans;
 	if (root === undefined) return <p className="empty">{labels.startsLater}</p>;
@@ -131,10 +141,17 @@ function Waterfall({ spans, messages, asOfUs }: TraceDetail): ReactElement {
 	const nameOf = (node: number): string => plan.nodes[node]?.name ?? "";
 	return (
 		<div className="waterfall">
-			<p className="soft">
-				{isOpen ? labels.openFor : labels.duration}{" "}
-				<strong className="number">{formatShortDuration(toUs - fromUs)}</strong>
-			</p>
+			<header>
+				<p className="soft">
+					{isOpen ? labels.openFor : labels.duration}{" "}
+					<strong className="number">{formatShortDuration(toUs - fromUs)}</strong>
+				</p>
+				{isDrawn && (
+					<button type="button" className="button" onClick={() => panels.showCluster()}>
+						{labels.showInCluster}
+					</button>
+				)}
+			</header>
 			{rows.map(({ span, depth, ...extent }) => {
 				const name = plan.names[span.name] ?? "";
 				return (
@@ -189,11 +206,6 @@ function Waterfall({ spans, messages, asOfUs }: TraceDetail): ReactElement {
 			})}
 		</div>
 	);
-}
-
-function usePlanAndInspect() {
-	const run = useRun();
-	return { plan: run.plan, inspect: (index: number) => run.selection.inspect({ kind: "event", index }) };
 }
 
 interface BarProps extends Extent {

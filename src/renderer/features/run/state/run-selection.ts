@@ -34,7 +34,9 @@ export class RunSelection {
 			detail: null,
 			causality: selection?.kind === "event" ? store.get().causality : null,
 		});
-		if (selection === null && store.get().side === "selection") store.set({ side: "home" });
+		// A turning point or a link of a chain only rings its nodes.
+		const hasCard = selection !== null && selection.kind !== "step";
+		if (!hasCard && store.get().side === "selection") store.set({ side: "home" });
 		if (selection?.kind !== "event") return;
 		this.#causalityRefresh.onSelected();
 		const loaded = await load(selection.index, signal).catch((error: unknown): LoadedEvent => {

@@ -19,7 +19,7 @@ export interface FaultGroup {
 
 const faultsBySnapshot = new WeakMap<FaultState, readonly ActiveFault[]>();
 
-/** The status sentence and the Overview both need them for each snapshot. */
+/** The status sentence and the list of faults both need them for each snapshot. */
 export function activeFaultsOf(view: FaultState, plan: Plan): readonly ActiveFault[] {
 	const faults = faultsBySnapshot.get(view) ?? listActiveFaults(view, plan);
 	faultsBySnapshot.set(view, faults);

@@ -11,25 +11,17 @@ export const inspectionStrings = {
 	...programStepStrings,
 	events: {
 		label: "Events",
-		search: "Search events",
-		placeholder: "node=web-3 kind=message text~/503/",
-		/** @param isAll all matching events are listed */
-		count: ({
-			listed,
-			total,
-			isAll,
-			isSearch,
-		}: {
-			readonly listed: number;
-			readonly total: number;
-			readonly isAll: boolean;
-			readonly isSearch: boolean;
-		}) => {
-			if (!isSearch) return `${isAll ? "" : `${listed.toLocaleString("en")} of `}${pluralise(total, "event")}`;
-			return isAll
-				? `${listed.toLocaleString("en")} of ${pluralise(total, "event")} match`
-				: `first ${pluralise(listed, "match", "matches")}`;
+		views: {
+			turningPoints: "Turning points",
+			requests: "Requests",
+			steps: "Steps",
+			checks: "Checks",
+			all: "All events",
 		},
+		search: "Search all events",
+		searchExample: "Type a word, or terms such as node=web-3 kind=message text~/503/",
+		clearSearch: "Clear the search",
+		matchingPoints: (count: number) => `Show ${pluralise(count, "matching turning point")}`,
 		empty: "No matching events",
 		loading: "Loading…",
 		notShown: (detail: string) => `This run was saved with detail “${detail}”. Other events are not listed.`,
@@ -351,6 +343,7 @@ export const inspectionStrings = {
 		none: "No requests in this period",
 		noneFailed: "No failed requests in this period",
 		pick: "Select a request to see its steps.",
+		showInCluster: "Show in Cluster",
 		open: "not finished",
 		duration: "Duration",
 		openFor: "Not finished after",

@@ -11,12 +11,12 @@ import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import { CurveLegend } from "../../../../views/parts/MiniChart.tsx";
+import { Work } from "../overview/Work.tsx";
 import { chartRows, type RunChart } from "./run-charts.ts";
 import { useSeries } from "./use-series.ts";
+import "./charts.css";
 
 const labels = strings.charts;
-/** The lower one fits the drawer together with its title and its time axis. */
-const chartHeightPx = 220;
 
 const hasValues = ({ curves }: Pick<RunChart, "curves">): boolean =>
 	curves.some(({ values }) => values.some((value) => value !== null));
@@ -39,6 +39,7 @@ export function Charts(): ReactElement {
 					{labels.selected(formatTimestamp(selectedUs))}
 				</p>
 			)}
+			{comparison === null && <Work />}
 			{rows.map((row) => (
 				<ChartRow key={row[0]?.title} row={row} names={comparison?.names ?? []} markUs={selectedUs ?? cursorUs} />
 			))}
@@ -83,13 +84,14 @@ function Chart({ chart: { title, note: _, ...chart }, name, markUs }: ChartProps
 		<div>
 			{name !== undefined && <h4>{name}</h4>}
 			{hasValues(chart) ? (
-				<LinePlot
-					{...chart}
-					{...(markUs === undefined ? {} : { markX: markUs })}
-					xText={tickLabel}
-					xSteps={tickStepsUs}
-					heightPx={chartHeightPx}
-				/>
+				<div className="chart-plot">
+					<LinePlot
+						{...chart}
+						{...(markUs === undefined ? {} : { markX: markUs })}
+						xText={tickLabel}
+						xSteps={tickStepsUs}
+					/>
+				</div>
 			) : (
 				<p className="soft">{labels.noValues}</p>
 			)}

@@ -1,15 +1,15 @@
 /** One note in the notes panel, with its place and the buttons that edit, move and delete it. */
 import { MapPin, Pencil, Trash2 } from "lucide-react";
-import { type FormEvent, type MouseEvent, type ReactElement, useRef } from "react";
-import { flushSync } from "react-dom";
+import { type FormEvent, type MouseEvent, type ReactElement } from "react";
 import { pinTimeUs } from "../../../../../application/session/note-pins.ts";
 import { branchLabel } from "../../../../../shared/projection/common-labels.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
-import { useRun, useRunState } from "../../../../parts/context.ts";
+import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { focusWorkplace } from "../../../../parts/focus.ts";
 import { IconButton } from "../../../../parts/IconButton.tsx";
 import type { NoteView } from "../../../../state/contract-types.ts";
 import { strings } from "../../../../strings.ts";
+import { editFieldIdOf, editNote } from "../../actions/write-note.ts";
 import type { PinnedNote } from "../../state/notes/run-notes.ts";
 import { NoteField } from "./NoteField.tsx";
 import { useNoteDraft } from "./use-note-draft.ts";
@@ -34,14 +34,10 @@ export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 	const run = useRun();
 	const { text } = note;
 	const { draft, setDraft, clearSaved } = useNoteDraft(note);
-	const field = useRef<HTMLTextAreaElement>(null);
+	const { noteDrafts } = useApp();
 	// A time of this branch would mean something else in the note's own.
 	const canMove = useRunState((state) => state.run.branch === note.branch);
-	const edit = (): void => {
-		flushSync(() => setDraft(text));
-		field.current?.focus();
-		field.current?.setSelectionRange(text.length, text.length);
-	};
+	const edit = (): void => editNote(run, noteDrafts, note);
 	const save = async (event: FormEvent): Promise<void> => {
 		event.preventDefault();
 		const newText = draft?.trim() ?? "";
@@ -76,7 +72,7 @@ export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 			) : (
 				<form className="note-form" onSubmit={(event) => void save(event)}>
 					<NoteField
-						ref={field}
+						id={editFieldIdOf(note)}
 						aria-label={editLabels.text}
 						value={draft}
 						onChange={({ target }) => setDraft(target.value)}

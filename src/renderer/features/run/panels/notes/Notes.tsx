@@ -16,6 +16,11 @@ import "./notes.css";
 
 const labels = strings.notes;
 
+/** Not the id, which changes when the note of a live run reaches the file. Its field would then lose the focus. */
+function keyOf(note: NoteView, notes: readonly NoteView[]): string {
+	return `${note.wallMs} ${notes.filter(({ wallMs }) => wallMs === note.wallMs).indexOf(note)}`;
+}
+
 export function Notes(): ReactElement {
 	const run = useRun();
 	const notes = useRunState((state) => state.notes);
@@ -38,7 +43,7 @@ export function Notes(): ReactElement {
 				<NewNote />
 				{notes.length === 0 && <p className="soft">{labels.none}</p>}
 				{cards.map(({ note, place }) => (
-					<NoteCard key={note.id} note={note} place={place} />
+					<NoteCard key={keyOf(note, notes)} note={note} place={place} />
 				))}
 				{pinnedNotes.length > 0 && (
 					<button type="button" className="button" onClick={() => void run.watch.start()}>

@@ -1,4 +1,4 @@
-/** One fault in the Overview: whose it is, what it did, and the ways to end it or to run without it. */
+/** The card of one fault: whose it is, what it did, and the ways to end it or to run without it. */
 import { ChevronDown, ChevronRight, CircleX, GitCompareArrows, Wrench } from "lucide-react";
 import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
@@ -28,7 +28,7 @@ export function useCanRepair(): boolean {
 /** All chains and measurements are folded together. */
 export interface FoldState {
 	readonly isOpen: boolean;
-	toggle(): void;
+	setOpen(isOpen: boolean): void;
 }
 
 interface FaultCardProps {
@@ -99,7 +99,7 @@ interface StepFoldProps {
 export function StepFold({ label, steps, fold }: StepFoldProps): ReactElement {
 	const Chevron = fold.isOpen ? ChevronDown : ChevronRight;
 	const onClick = ({ currentTarget }: MouseEvent<HTMLButtonElement>): void => {
-		flushSync(fold.toggle);
+		flushSync(() => fold.setOpen(!fold.isOpen));
 		// The steps mostly unfold below the edge of the panel.
 		currentTarget.parentElement?.scrollIntoView({ block: "nearest" });
 	};

@@ -1,6 +1,6 @@
 /** The faults at the displayed time, sorted by what the search for the cause has shown so far. */
 import { ArrowDown, ArrowUp } from "lucide-react";
-import { Fragment, type ReactElement, type ReactNode } from "react";
+import { Fragment, type ReactElement, type ReactNode, useState } from "react";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
@@ -13,8 +13,15 @@ import { FaultCardView, FaultRows, type FoldState, rowsMax, StepFold, useCanRepa
 import type { FaultSection } from "./fault-sections.ts";
 import { useOwnState } from "./use-fault-sections.ts";
 import { useHiddenRows } from "./use-hidden-rows.ts";
+import "./overview.css";
 
 const labels = strings.overview.faults;
+
+/** It starts open if the user has come from a link of a chain. */
+export function useFold(): FoldState {
+	const [isOpen, setOpen] = useState(useRun().causes.store.get().held !== null);
+	return { isOpen, setOpen };
+}
 
 interface FaultsProps {
 	readonly sections: readonly FaultSection[];
@@ -22,7 +29,7 @@ interface FaultsProps {
 	/** Stands above the faults, which are then brief. */
 	readonly story?: ReactNode;
 	/** Scrolls together with the faults. */
-	readonly children: ReactNode;
+	readonly children?: ReactNode;
 }
 
 export function Faults({ sections, fold, story, children }: FaultsProps): ReactElement {
@@ -68,7 +75,7 @@ export function Faults({ sections, fold, story, children }: FaultsProps): ReactE
 }
 
 /** Returns from a link of a chain to the time that the chain explains. */
-export function BackToFailure({ atUs }: { readonly atUs: number }): ReactElement {
+function BackToFailure({ atUs }: { readonly atUs: number }): ReactElement {
 	const run = useRun();
 	return (
 		<p className="overview-note overview-search">
@@ -79,11 +86,14 @@ export function BackToFailure({ atUs }: { readonly atUs: number }): ReactElement
 	);
 }
 
+/** The progress of the search for the cause, or the way back from a link of its chain. */
 export function CauseSearch(): ReactElement | null {
 	const { causes } = useRun();
+	const heldUs = useStore(causes.store, ({ held }) => held?.atUs);
 	const status = useStore(causes.store, (state) => state.status);
 	const runCount = useStore(causes.store, (state) => state.runCount);
 	const isOutdated = useStore(causes.store, (state) => state.obstacle === "notRepeated");
+	if (heldUs !== undefined) return <BackToFailure atUs={heldUs} />;
 	if (isOutdated) return <RunAgainNote className="overview-note" text={strings.overview.search.outdated} />;
 	if (status === "off") return <p className="overview-note">{strings.solvers.noCauses}</p>;
 	if (status !== "running" && status !== "stopped") return null;

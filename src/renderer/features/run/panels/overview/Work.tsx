@@ -1,6 +1,7 @@
 /** The measurement behind the status sentence: the work that was served, failed or waits, up to the displayed time. */
 import type { ReactElement } from "react";
 import { stepsMax, type WorkRow } from "../../../../../shared/health/health.ts";
+import { formatShortDuration } from "../../../../../shared/time-text.ts";
 import { formatThousands } from "../../../../../shared/units.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
@@ -11,27 +12,26 @@ import { chartPaths, chartReach, describeWork, type WorkSeries, workSeries } fro
 import "./work.css";
 
 const labels = strings.overview.work;
-/** With more rows, each has only one line, so that the causes keep their room. */
-const tallRowsMax = 2;
-const denseStepsPerBar = 4;
 /** Leaves room for the outline of the highest bar. */
 const viewReach = chartReach + 1;
 
 export function Work(): ReactElement | null {
 	const { rows, stepUs } = useStore(accountFeedOf(useRun()), ({ health }) => health.work);
 	if (rows.length === 0) return null;
-	const isDense = rows.length > tallRowsMax;
 	return (
-		<Scroll label={labels.heading} className={`overview-work scroll ${isDense ? "is-dense" : ""}`}>
+		<Scroll label={labels.heading} className="overview-work scroll">
 			<header>
 				<h2>{labels.heading}</h2>
+				<span className="work-range" aria-hidden="true">
+					<span>0</span> <span>{formatShortDuration(stepsMax * stepUs)}</span>
+				</span>
 				{workSeries.map((series) => (
 					<Key key={series} series={series} />
 				))}
 			</header>
 			<ul>
 				{rows.map((row) => (
-					<Row key={row.label} row={row} stepUs={stepUs} stepsPerBar={isDense ? denseStepsPerBar : 1} />
+					<Row key={row.label} row={row} stepUs={stepUs} />
 				))}
 			</ul>
 		</Scroll>
@@ -54,13 +54,12 @@ function Key({ series }: { readonly series: WorkSeries }): ReactElement {
 interface RowProps {
 	readonly row: WorkRow;
 	readonly stepUs: number;
-	readonly stepsPerBar: number;
 }
 
 /** The chart always has room for all steps, so that its bars stay in place while the run plays. */
-function Row({ row, stepUs, stepsPerBar }: RowProps): ReactElement {
+function Row({ row, stepUs }: RowProps): ReactElement {
 	const description = describeWork(row, stepUs);
-	const paths = chartPaths(row, stepsPerBar);
+	const paths = chartPaths(row);
 	return (
 		<li className={row.key === null ? undefined : "is-key"} title={description}>
 			<span className="work-label" aria-hidden="true">

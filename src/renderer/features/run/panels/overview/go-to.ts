@@ -1,4 +1,4 @@
-/** Moves the displayed time from a row of the Overview. */
+/** Moves the displayed time from a turning point, a fault or a link of its chain. */
 import type { RunController } from "../../state/run-controller.ts";
 
 /** Shows the time, and selects its event if that is known. The panel stays open. */
@@ -11,11 +11,19 @@ export function goTo(
 	if (index !== null) void run.selection.select({ kind: "event", index });
 }
 
-/** Shows the time of a link in a chain, and marks its nodes. The chain stays visible. */
-export function goToStep(
-	run: RunController,
-	step: { readonly atUs: number; readonly text: string; readonly nodes: readonly number[] },
-): void {
-	run.causes.holdDuring(() => goTo(run, { atUs: step.atUs, index: null }));
-	void run.selection.select({ kind: "step", ...step });
+interface Step {
+	readonly atUs: number;
+	readonly text: string;
+	readonly nodes: readonly number[];
+}
+
+/** Shows its time, and rings its nodes. */
+export function goToTurningPoint(run: RunController, { atUs, text, nodes }: Step): void {
+	goTo(run, { atUs, index: null });
+	void run.selection.select({ kind: "step", atUs, text, nodes });
+}
+
+/** Like `goToTurningPoint`, for a link in a chain. The chain stays visible. */
+export function goToStep(run: RunController, step: Step): void {
+	run.causes.holdDuring(() => goToTurningPoint(run, step));
 }

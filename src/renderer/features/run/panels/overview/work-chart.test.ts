@@ -20,23 +20,15 @@ const row: WorkRow = {
 };
 
 test("served work is drawn above the axis and the rest below, on one scale that keeps a single failure visible", () => {
-	expect(chartPaths(row, 1)).toEqual({
+	expect(chartPaths(row)).toEqual({
 		served: "M0 0v-10h0.8V0zM2 0v-5h0.8V0z",
 		failed: "M1 0v2.5h0.8V0z",
 		waiting: "M0 0V0H1V5H2V0H3V0",
 	});
 });
 
-test("a wider bar adds up the work that ended in its steps, and shows the work that waits at its end", () => {
-	expect(chartPaths({ served: [1, 3, 2], failed: [1, 1, 0], waiting: [4, 2, 1] }, 2)).toEqual({
-		served: "M0 0v-10h1.6V0zM2 0v-5h1.6V0z",
-		failed: "M0 0v5h1.6V0z",
-		waiting: "M0 0V5H2V2.5H4V0",
-	});
-});
-
 test("a row without work draws nothing", () => {
-	expect(chartPaths({ served: [0], failed: [0], waiting: [0] }, 1)).toEqual({ served: "", failed: "", waiting: "" });
+	expect(chartPaths({ served: [0], failed: [0], waiting: [0] })).toEqual({ served: "", failed: "", waiting: "" });
 });
 
 test("the text of a chart has its counts and periods", () => {

@@ -73,28 +73,15 @@ export function stackedBars(
 	}));
 }
 
-/**
- * All three have one scale.
- * @param stepsPerBar more than 1 for a chart that is too narrow for a bar in each step
- */
-export function chartPaths(
-	row: Pick<WorkRow, WorkSeries>,
-	stepsPerBar: number,
-): { readonly [series in WorkSeries]: string } {
-	const served = byBar(row.served, stepsPerBar).map(sum);
-	const failed = byBar(row.failed, stepsPerBar).map(sum);
-	// A level rather than events, so it is not added up, and is drawn as one outline.
-	const waiting = byBar(row.waiting, stepsPerBar).map((counts) => counts.at(-1) as number);
+/** All three have one scale. Waiting work is a level rather than events, so it is drawn as one outline. */
+export function chartPaths(row: Pick<WorkRow, WorkSeries>): { readonly [series in WorkSeries]: string } {
+	const { served, failed, waiting } = row;
 	const countMax = Math.max(...served, ...failed, ...waiting);
 	const heightOf = (count: number): number =>
 		count === 0 ? 0 : Math.max(barHeightMin, Math.round((100 * chartReach * count) / countMax) / 100);
 	const bars = (counts: readonly number[], direction: 1 | -1): string =>
-		counts
-			.map((count, bar) =>
-				count === 0 ? "" : `M${bar * stepsPerBar} 0v${direction * heightOf(count)}h${barWidth * stepsPerBar}V0z`,
-			)
-			.join("");
-	const outline = waiting.map((count, bar) => `V${heightOf(count)}H${(bar + 1) * stepsPerBar}`).join("");
+		counts.map((count, bar) => (count === 0 ? "" : `M${bar} 0v${direction * heightOf(count)}h${barWidth}V0z`)).join("");
+	const outline = waiting.map((count, bar) => `V${heightOf(count)}H${bar + 1}`).join("");
 	return {
 		served: bars(served, -1),
 		failed: bars(failed, 1),

@@ -100,8 +100,8 @@ export class RunComparison {
 	}
 
 	#onChange(): void {
-		const { eventsView, serviceView, timeBase, isEveryEventChosen } = this.current.state;
-		this.other.store.set({ eventsView, serviceView, timeBase, isEveryEventChosen });
+		const { eventsView, search, serviceView, timeBase, isEveryEventChosen } = this.current.state;
+		this.other.store.set({ eventsView, search, serviceView, timeBase, isEveryEventChosen });
 		// The other run may still be advancing towards the displayed time.
 		const recordedUs = Math.min(Math.floor(shownUs(this.current.state)), this.other.state.run.virtualUs);
 		const isInStep = this.whatIf !== null && this.current.state.cursorUs === null && this.other.canAdvance;

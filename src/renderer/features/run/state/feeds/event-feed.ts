@@ -28,8 +28,6 @@ interface FeedState {
 	/** There are no earlier (`isFirst`) or later (`isLast`) matches. */
 	readonly isFirst: boolean;
 	readonly isLast: boolean;
-	/** Number of events in the log, matching or not. */
-	readonly total: number;
 }
 
 /** The part of `RunController` that the feed uses. */
@@ -50,13 +48,15 @@ interface PageResult {
 	readonly next: number | null;
 	/** Index of the last event read, matching or not; -1 if none. */
 	readonly lastIndex: number;
-	readonly total: number;
 }
 
 const pageSize = 400;
 const rowsMax = 20_000;
 /** Maximum number of pages without a match to skip in one load. */
 const emptyPagesMax = 25;
+/** More than a window shows. A shorter list has no scroll bar with which to ask for the rest. */
+const rowsMin = 100;
+const fillLoadsMax = 40;
 
 function toRow(event: PagedEvent, plan: Plan): EventRow {
 	return { event, text: eventText(event, plan) };
@@ -77,7 +77,7 @@ export function lastUpTo(rows: readonly EventRow[], index: number): number {
 }
 
 export class EventFeed {
-	readonly store = new Store<FeedState>({ rows: [], isLoading: false, isFirst: false, isLast: false, total: 0 });
+	readonly store = new Store<FeedState>({ rows: [], isLoading: false, isFirst: false, isLast: false });
 	readonly isUnfiltered: boolean;
 	readonly #run: FeedRun;
 	readonly #query: SearchQuery;
@@ -125,10 +125,22 @@ export class EventFeed {
 	}
 
 	async #ensureLoaded(target: FeedTarget): Promise<void> {
-		if (this.#laterIndex < 0) return this.#reload(target);
+		if (this.#laterIndex < 0) return this.#reload(target).then(() => this.#fill());
 		// Try the next page first: the target may be just ahead, or the log may have grown.
 		if (this.#isAfter(target)) await this.#addLater();
-		if (!this.#isLoaded(target)) await this.#reload(target);
+		if (!this.#isLoaded(target)) await this.#reload(target).then(() => this.#fill());
+	}
+
+	/** Reads on in both directions while a search has few matches. A load that fails or is cancelled ends it. */
+	async #fill(): Promise<void> {
+		for (let loads = 0; loads < fillLoadsMax && this.#laterIndex >= 0; loads++) {
+			const { rows, isLast } = this.store.get();
+			const [earlierIndex, laterIndex] = [this.#earlierIndex, this.#laterIndex];
+			if (rows.length >= rowsMin) return;
+			await this.#addEarlier();
+			if (!isLast) await this.#addLater();
+			if (earlierIndex === this.#earlierIndex && laterIndex === this.#laterIndex) return;
+		}
 	}
 
 	#isLoaded(target: FeedTarget): boolean {
@@ -160,7 +172,6 @@ export class EventFeed {
 			rows: [...before.rows, ...after.rows],
 			isFirst: before.next === null,
 			isLast: after.next === null,
-			total: after.total,
 		});
 	}
 
@@ -189,7 +200,7 @@ export class EventFeed {
 			this.#laterIndex = (retained.at(-1)?.event.index ?? -1) + 1;
 			this.store.set({ isLast: false });
 		}
-		this.store.set({ rows: retained, isFirst: page.next === null, total: page.total });
+		this.store.set({ rows: retained, isFirst: page.next === null });
 	}
 
 	async #addLater(): Promise<void> {
@@ -202,7 +213,7 @@ export class EventFeed {
 			this.#earlierIndex = (retained[0]?.event.index ?? 0) - 1;
 			this.store.set({ isFirst: false });
 		}
-		this.store.set({ rows: retained, isLast: page.next === null, total: page.total });
+		this.store.set({ rows: retained, isLast: page.next === null });
 	}
 
 	/** Returns the next page in the given direction that has a match. */
@@ -210,7 +221,6 @@ export class EventFeed {
 		let { fromIndex, toIndex } = range;
 		let lastIndex = -1;
 		let next: number | null = null;
-		let total = this.store.get().total;
 		for (let pages = 0; pages < emptyPagesMax && !this.#isClosed; pages++) {
 			const page = await this.#fetchPage({ backwards, fromIndex, toIndex });
 			if (page === undefined) return undefined;
@@ -219,12 +229,12 @@ export class EventFeed {
 				.map((event) => toRow(event, this.#run.plan))
 				.filter(({ event, text }) => matchesSearch(this.#query, { ...event, peer: peerOf(event), text }));
 			lastIndex = Math.max(lastIndex, events.at(-1)?.index ?? -1);
-			({ nextIndex: next, eventCount: total } = page);
-			if (rows.length > 0 || next === null) return { rows, next, lastIndex, total };
+			next = page.nextIndex;
+			if (rows.length > 0 || next === null) return { rows, next, lastIndex };
 			if (backwards) toIndex = next;
 			else fromIndex = next;
 		}
-		return { rows: [], next, lastIndex, total };
+		return { rows: [], next, lastIndex };
 	}
 
 	#fetchPage({ backwards, fromIndex, toIndex }: PageRange): Promise<EventPage | undefined> {

@@ -159,7 +159,7 @@ export class TurningPointFeed {
 
 const feeds = new WeakMap<TurningPointFeedDependencies, TurningPointFeed>();
 
-/** One feed serves the status sentence, the Overview and the time bar of a run. */
+/** One feed serves the status sentence, the turning points and the time bar of a run. */
 export function accountFeedOf(run: TurningPointFeedDependencies): TurningPointFeed {
 	const feed = feeds.get(run) ?? new TurningPointFeed(run);
 	feeds.set(run, feed);

@@ -27,13 +27,16 @@ export function stopsOfNotes(notes: readonly NumberedNote<{ readonly text: strin
 	return notes.map(({ number, atUs, node, note }) => ({ kind: "note", number, atUs, node, text: note.text }));
 }
 
+/** With a full stop and a capital, but a node's name keeps its spelling. */
+export function turningPointSentence({ text }: TurningPoint, nodes: readonly { readonly name: string }[]): string {
+	return sentence(nodes.some(({ name }) => text.startsWith(name)) ? text : capitalise(text));
+}
+
 /** One stop for each time with a turning point. An account folds repetitions, so this asks for one time after another. */
 export async function readTurningPointStops(
 	readAccount: ReadAccount,
 	nodes: readonly { readonly name: string }[],
 ): Promise<readonly Stop[]> {
-	const toSentence = ({ text }: TurningPoint): string =>
-		sentence(nodes.some(({ name }) => text.startsWith(name)) ? text : capitalise(text));
 	const found: TurningPoint[] = [];
 	for (let atUs = 0, count = 1; Number.isFinite(atUs); count++) {
 		const account = await readAccount(atUs);
@@ -52,7 +55,7 @@ export async function readTurningPointStops(
 		number: position + 1,
 		atUs,
 		node: points[0]?.nodes[0] ?? -1,
-		text: points.map(toSentence).join(" "),
+		text: points.map((point) => turningPointSentence(point, nodes)).join(" "),
 	}));
 }
 

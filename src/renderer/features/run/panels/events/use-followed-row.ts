@@ -1,15 +1,12 @@
-/** Keeps one row of a scrolling list in view, except while the user has scrolled away from it. */
+/** Keeps the row with the class `is-present` in view, except while the user has scrolled away from it. */
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef } from "react";
-
-/** The class of the row to follow. */
-export const followedClass = "is-followed";
 
 /** This much of the next row stays visible, to show that the list continues. */
 const peekPx = 48;
 
 /** How far to scroll down, or up if negative, so that the followed row is visible; 0 if it is. */
 function distanceToRow(scroller: HTMLElement): number {
-	const element = scroller.querySelector(`.${followedClass}`);
+	const element = scroller.querySelector(".is-present");
 	if (element === null) return 0;
 	const row = element.getBoundingClientRect();
 	const bottom = row.bottom + Math.min(peekPx, element.nextElementSibling?.clientHeight ?? 0);

@@ -1,76 +1,62 @@
-/** The events panel: a virtualised, searchable list that highlights the causes and effects of the selected event. */
+/** A virtualised list of the events that match the search. It highlights the causes and effects of the selected one. */
 
 import { useVirtualizer } from "@tanstack/react-virtual";
 import {
 	type KeyboardEvent,
 	type ReactElement,
+	type ReactNode,
 	useCallback,
 	useEffect,
 	useLayoutEffect,
 	useMemo,
 	useRef,
-	useState,
 } from "react";
-import { eventSchema } from "../../../../shared/events/event-schema.ts";
-import { completeSearch, isSearchError, parseSearch } from "../../../../shared/events/search-query.ts";
-import { formatTimestamp } from "../../../../shared/time-text.ts";
-import { useRun, useRunState } from "../../../parts/context.ts";
-import { Scroll } from "../../../parts/Scroll.tsx";
-import { useStore } from "../../../state/store.ts";
-import { strings } from "../../../strings.ts";
-import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "../state/feeds/event-feed.ts";
-import { isPlaying, shownUs } from "../state/run-state.ts";
-import { CrashError, crashErrorOf } from "./program/CrashError.tsx";
+import { eventSchema } from "../../../../../shared/events/event-schema.ts";
+import { isSearchError, parseSearch } from "../../../../../shared/events/search-query.ts";
+import { formatTimestamp } from "../../../../../shared/time-text.ts";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import { useStore } from "../../../../state/store.ts";
+import { strings } from "../../../../strings.ts";
+import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "../../state/feeds/event-feed.ts";
+import { isPlaying, shownUs } from "../../state/run-state.ts";
+import { CrashError, crashErrorOf } from "../program/CrashError.tsx";
+import { EventSearch, useSearchQuery } from "./EventSearch.tsx";
 
 const labels = strings.events;
 const rowHeightPx = 27;
-const searchDelayMs = 200;
 const followIntervalMs = 400;
 const commitDelayMs = 1_000;
 
-export function Events(): ReactElement {
-	const run = useRun();
-	const search = useRunState((state) => state.search);
-	const [debouncedSearch, setDebouncedSearch] = useState(search);
-	useEffect(() => {
-		const timer = setTimeout(() => setDebouncedSearch(search), searchDelayMs);
-		return () => clearTimeout(timer);
-	}, [search]);
-	const query = useMemo(() => parseSearch(debouncedSearch, run.plan), [debouncedSearch, run]);
-	const searchError = isSearchError(query) ? query.message : "";
-	const feed = useMemo(() => {
-		const validQuery = isSearchError(query) ? parseSearch("", run.plan) : query;
-		return isSearchError(validQuery) ? null : new EventFeed(run, validQuery);
-	}, [query, run]);
-	const options = completeSearch(search, run.plan);
+let feedCount = 0;
+
+/** For a screen without the tab Events. */
+export function SearchableEvents(): ReactElement {
+	const { selection } = useRun();
 	return (
-		<div className="events panel">
-			<search className="search">
-				<input
-					id="event-search"
-					className="input mono"
-					type="search"
-					list="event-search-options"
-					aria-label={labels.search}
-					placeholder={labels.placeholder}
-					spellCheck={false}
-					value={search}
-					onChange={(event) => run.panels.setSearch(event.target.value)}
-				/>
-				<datalist id="event-search-options">
-					{options.map((option) => (
-						<option key={option} value={option} />
-					))}
-				</datalist>
-				{searchError !== "" && (
-					<span className="search-said" role="status">
-						{searchError}
-					</span>
-				)}
-			</search>
-			{feed !== null && <Rows key={debouncedSearch} feed={feed} />}
+		<div className="tab-sheet">
+			<div className="tab-sheet-bar">
+				<EventSearch />
+			</div>
+			<EventList onSelect={(index) => void selection.select({ kind: "event", index })} />
 		</div>
 	);
+}
+
+interface EventListProps {
+	onSelect(index: number): void;
+	/** Stands above the rows during a search. */
+	readonly note?: ReactNode;
+}
+
+export function EventList(props: EventListProps): ReactElement | null {
+	const run = useRun();
+	const query = useSearchQuery();
+	const search = useMemo(() => {
+		const validQuery = isSearchError(query) ? parseSearch("", run.plan) : query;
+		return isSearchError(validQuery) ? null : { feed: new EventFeed(run, validQuery), key: ++feedCount };
+	}, [query, run]);
+	return search && <Rows key={search.key} feed={search.feed} {...props} />;
 }
 
 function rowClassName(
@@ -88,13 +74,12 @@ function rowClassName(
 	return parts.join(" ");
 }
 
-function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
+function Rows({ feed, onSelect, note }: EventListProps & { readonly feed: EventFeed }): ReactElement {
 	const run = useRun();
 	const rows = useStore(feed.store, (state) => state.rows);
 	const isLoading = useStore(feed.store, (state) => state.isLoading);
 	const isFirst = useStore(feed.store, (state) => state.isFirst);
 	const isLast = useStore(feed.store, (state) => state.isLast);
-	const total = useStore(feed.store, (state) => state.total);
 	const selection = useRunState((state) => state.selection);
 	const causality = useRunState((state) => state.causality);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
@@ -122,8 +107,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	const error = selectedEvent !== undefined && run.programNodes.length > 0 ? crashErrorOf(selectedEvent) : "";
 	const select = (row: number): void => {
 		const target = rows[row];
-		if (target === undefined) return;
-		void run.selection.select({ kind: "event", index: target.event.index });
+		if (target !== undefined) onSelect(target.event.index);
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const rowDeltaByKey: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 };
@@ -136,15 +120,11 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 		event.stopPropagation();
 	};
 	return (
-		<>
-			<div className="events-bar">
-				<span>
-					{isLoading && rows.length === 0
-						? labels.loading
-						: labels.count({ listed: rows.length, total, isAll: isFirst && isLast, isSearch: !feed.isUnfiltered })}
-				</span>
+		<div className="event-list">
+			<p className="event-list-note">
 				{detail !== "full" && <span>{labels.notShown(detail)}</span>}
-			</div>
+				{!feed.isUnfiltered && note}
+			</p>
 			<div
 				ref={listRef}
 				className="scroll listbox"
@@ -162,7 +142,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 					if (scrollHeight - scrollTop - clientHeight < 60 && !isLast) void feed.loadLater();
 				}}
 			>
-				{rows.length === 0 && !isLoading && <p className="empty">{labels.empty}</p>}
+				{rows.length === 0 && <p className="empty">{isLoading ? labels.loading : labels.empty}</p>}
 				<div style={{ blockSize: virtualizer.getTotalSize(), position: "relative" }}>
 					{virtualizer.getVirtualItems().map(({ index, start }) => {
 						const row = rows[index];
@@ -197,7 +177,7 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 					<CrashError error={error} />
 				</Scroll>
 			)}
-		</>
+		</div>
 	);
 }
 

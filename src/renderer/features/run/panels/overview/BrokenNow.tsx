@@ -1,0 +1,73 @@
+/** The foot of the turning points: the active faults with their repairs, and the causes of a failure in a fold. */
+import { ChevronDown, ChevronUp } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import { useDerived, useStore } from "../../../../state/store.ts";
+import { strings } from "../../../../strings.ts";
+import { commandDestination } from "../../state/commands/run-commands.ts";
+import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
+import { listFaultRows } from "../../status/fault-rows.ts";
+import { FaultRows, useCanRepair } from "./FaultCardView.tsx";
+import { CauseSearch, Faults, useFold } from "./Faults.tsx";
+import { PlannedFaults } from "./PlannedFaults.tsx";
+import { useFaultSections } from "./use-fault-sections.ts";
+
+const labels = strings.overview.faults;
+
+export function BrokenNow(): ReactElement | null {
+	const { story, causes, terminal } = useRun();
+	// The summary has the active and the planned faults, and Show why has the causes.
+	const hasSummary = useStore(terminal.store, ({ isOpen }) => !isOpen);
+	const hasStory = useStore(story.store, ({ open }) => open !== null);
+	const isInChain = useStore(causes.store, ({ held }) => held !== null);
+	const sections = useFaultSections(null);
+	const fold = useFold();
+	const [wantsCauses, setWantsCauses] = useState(false);
+	if (hasStory || isInChain) return null;
+	const cause = sections.find(({ kind }) => kind === "needed");
+	const showsCauses = wantsCauses && cause !== undefined;
+	const Chevron = showsCauses ? ChevronDown : ChevronUp;
+	return (
+		<div className="overview" tabIndex={-1}>
+			{!hasSummary && !showsCauses && (
+				<>
+					<ActiveFaults />
+					<PlannedFaults />
+				</>
+			)}
+			{cause !== undefined && (
+				<button
+					type="button"
+					className="fault-fold causes-fold"
+					aria-expanded={showsCauses}
+					onClick={() => setWantsCauses(!showsCauses)}
+				>
+					<Chevron aria-hidden="true" /> <strong>{labels.causes}</strong> {!showsCauses && cause.heading}
+				</button>
+			)}
+			{showsCauses && <Faults sections={sections} fold={fold} />}
+			<CauseSearch />
+		</div>
+	);
+}
+
+function ActiveFaults(): ReactElement | null {
+	const run = useRun();
+	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
+	const faults = useDerived(
+		run.store,
+		(state) => state.listed?.view,
+		(view) => (view === undefined ? [] : listFaultRows(view, periods, run.plan)),
+	);
+	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
+	const canRepair = useCanRepair() && faults.some(({ repair }) => repair !== null);
+	if (faults.length === 0) return null;
+	return (
+		<Scroll label={labels.broken} className="broken-now scroll">
+			<h2>{labels.broken}</h2>
+			<FaultRows faults={faults} />
+			{startsBranch && canRepair && <p className="soft">{labels.startsBranch}</p>}
+		</Scroll>
+	);
+}
