@@ -79,7 +79,7 @@ function strandsOf(kind: LinkLine["kind"], points: readonly Point[], looks: read
 	});
 }
 
-function createLine(kind: LinkLine["kind"], points: readonly Point[], looks: readonly LinkLook[]): LinkLine {
+export function createLine(kind: LinkLine["kind"], points: readonly Point[], looks: readonly LinkLook[]): LinkLine {
 	const text = looks[0]?.text ?? "";
 	return {
 		kind,

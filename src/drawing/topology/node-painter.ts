@@ -261,26 +261,28 @@ export const isTroubled = ({ isFailing, faults }: NodeLook): boolean => isFailin
 export const suspicionStateOf = ({ isConsideredDead }: NodeLook): NodeLook["state"] =>
 	isConsideredDead ? "consideredDead" : "suspected";
 
-/** @param paintText replaces the label; returns whether it shows the queue */
-export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook, paintText = paintLabel): void {
+/** The symbol with its rings and badges. */
+export function paintNodeBody(
+	painter: Omit<Painter, "layout">,
+	{ x, y, radius, isCrowd }: Omit<NodeSymbol, "role">,
+	look: NodeLook,
+): void {
 	const { surface, palette } = painter;
-	const { x, y, radius } = vertex;
-	const symbol = {
-		x,
-		y,
-		radius,
-		role: look.role,
-		state: look.hidesState ? undefined : look.state,
-		isUnserved: look.isUnserved,
-		isFailing: look.isFailing,
-		isCrowd: vertex.item.card?.isCrowd,
-	};
+	const { role, isUnserved, isFailing } = look;
+	const symbol = { x, y, radius, role, state: look.hidesState ? undefined : look.state, isUnserved, isFailing, isCrowd };
 	paintRings(painter, symbol, look);
 	const isDimmed = look.isDimmed === true && !look.isSelected;
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });
 	surface.faded(isDimmed ? dimOpacity : 1, () => paintNodeSymbol(surface, symbol, palette));
 	if (hasSuspicionBadge(look)) paintBadge(surface, { ...symbol, state: suspicionStateOf(look) }, "left", palette);
 	if (isTroubled(look)) paintAlertBadge(surface, badgeAt(symbol, "lowerRight"), palette);
+}
+
+/** @param paintText replaces the label; returns whether it shows the queue */
+export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook, paintText = paintLabel): void {
+	const { surface, palette } = painter;
+	const { x, y, radius } = vertex;
+	paintNodeBody(painter, { x, y, radius, isCrowd: vertex.item.card?.isCrowd }, look);
 	if (!paintText(painter, vertex, look) && look.queueLength > 0)
 		paintQueueBadge(
 			surface,

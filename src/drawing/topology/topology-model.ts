@@ -74,6 +74,10 @@ export interface ModelOptions {
 	readonly switchPositions?: DrawingPlan["switchPositions"];
 }
 
+/** By node: the first of its groups, in which it is drawn. */
+export const homesOf = (groups: readonly NodeGroup[]): ReadonlyMap<number, NodeGroup> =>
+	new Map(groups.toReversed().flatMap((group) => group.nodes.map((node) => [node, group] as const)));
+
 /** Expands or collapses a group. */
 export function toggleExpanded(expanded: ReadonlySet<number>, members: readonly number[]): ReadonlySet<number> {
 	const isExpanded = members[0] !== undefined && expanded.has(members[0]);

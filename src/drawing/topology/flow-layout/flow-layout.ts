@@ -16,7 +16,7 @@ import {
 	type TopologyLayout,
 	toCanvas,
 } from "../topology-layout.ts";
-import { buildModel, centroid, type ModelOptions, type TopologyModel } from "../topology-model.ts";
+import { buildModel, centroid, homesOf, type ModelOptions, type TopologyModel } from "../topology-model.ts";
 import { searchedItemsMax } from "../wiring-layout/arrange.ts";
 import { boxesOfItem, type PlacedItem } from "../wiring-layout/placement.ts";
 import { findMeshes } from "../wiring-layout/rings.ts";
@@ -106,9 +106,7 @@ function withSwitches(model: TopologyModel, drawn: Omit<Piece, "box" | "core">, 
 export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 	const { plan, outline, pinned = new Map<number, Point>() } = request;
 	if (outline.computer !== undefined) return layOutRacks(request, outline.computer);
-	const homes = new Map(
-		outline.groups.toReversed().flatMap((group) => group.nodes.map((node) => [node, group] as const)),
-	);
+	const homes = homesOf(outline.groups);
 	const model = buildModel(plan, { ...request, homes });
 	const fit = fitToCanvas({ ...request, model, homes });
 	const { size, composition } = fit;

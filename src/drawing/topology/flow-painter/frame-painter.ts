@@ -30,7 +30,11 @@ export function stateOfFrame(frame: Frame, scene: TopologyScene): string | undef
 	return isCutOff(frame, scene) ? drawingLabels.cutOff : undefined;
 }
 
-export function paintFrameBox({ surface, palette }: Painter, frame: Frame, scene: TopologyScene): void {
+export function paintFrameBox(
+	{ surface, palette }: Omit<Painter, "layout">,
+	frame: Pick<Frame, "nodes" | "box">,
+	scene: TopologyScene,
+): void {
 	const isDown = isGroupDown(frame.nodes, scene);
 	const area = areaOf(frame.box, cornerRadiusPx);
 	surface.rect(area, { fill: palette.surface, ...(!isDown && { stroke: palette.line, widthPx: 1.5 }) });

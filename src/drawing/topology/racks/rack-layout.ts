@@ -16,7 +16,7 @@ import { boundsOf, moveItem } from "../flow-layout/pieces.ts";
 import type { Frame } from "../flow-view.ts";
 import { displayName, groupGrid, groupPaddingPx, lineHeight, type SizeContext, shortenToFit } from "../item-sizes.ts";
 import { createLayout, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
-import { buildModel, globOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
+import { buildModel, globOf, homesOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { arrangeRacks, cellHitBox, formsOf, gridSizeMin, placeRacks, type RackContent } from "./rack-grid.ts";
 import { type HeaderContent, headerSizeMin, placeHeader } from "./rack-header.ts";
@@ -53,7 +53,7 @@ interface Cast {
 	readonly racks: readonly Pick<Frame, "group" | "nodes">[];
 }
 
-function castOf(request: RackLayoutRequest, { laptop, nameServers }: ComputerOutline): Cast {
+export function castOf(request: Omit<RackLayoutRequest, "size">, { laptop, nameServers }: ComputerOutline): Cast {
 	const { plan, outline } = request;
 	const fallback = (id: string, title: string, nodes: readonly number[]): NodeGroup => ({
 		id,
@@ -70,7 +70,7 @@ function castOf(request: RackLayoutRequest, { laptop, nameServers }: ComputerOut
 	const model = buildModel(plan, { ...request, collapses: false, homes });
 	const nodeItems = model.items.filter(({ kind }) => kind !== "switch");
 	const members = nodeItems.map(({ vertices }) => vertices[0]).filter((node) => node !== laptop && !homes.has(node));
-	const rackOf = new Map(outline.groups.toReversed().flatMap((group) => group.nodes.map((node) => [node, group])));
+	const rackOf = homesOf(outline.groups);
 	const byGroup = Map.groupBy(members, (node) => rackOf.get(node));
 	const restTitle = byGroup.size > 1 ? drawingLabels.racks.otherMachines : drawingLabels.racks.machines;
 	return {

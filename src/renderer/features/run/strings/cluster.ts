@@ -94,6 +94,15 @@ export const clusterStrings = {
 		rest: "More",
 		menu: (name: string) => `All actions for ${name}`,
 	},
+	smallCluster: {
+		label: "Small cluster",
+		title: (time: string) => `Cluster at ${time}`,
+		nodes: "Nodes of the cluster",
+		side: (letter: string) => `on side ${letter} of the partition`,
+		links: (node: string | undefined) => (node === undefined ? "Links" : `Links of ${node}`),
+		linksButton: "Cut or heal a link",
+		linksHint: "Choose a link to cut or heal. You can also right-click a line.",
+	},
 	groups: {
 		title: "Groups",
 		group: "Group",
