@@ -269,7 +269,16 @@ export function paintNodeBody(
 ): void {
 	const { surface, palette } = painter;
 	const { role, isUnserved, isFailing } = look;
-	const symbol = { x, y, radius, role, state: look.hidesState ? undefined : look.state, isUnserved, isFailing, isCrowd };
+	const symbol = {
+		x,
+		y,
+		radius,
+		role,
+		state: look.hidesState ? undefined : look.state,
+		isUnserved,
+		isFailing,
+		isCrowd,
+	};
 	paintRings(painter, symbol, look);
 	const isDimmed = look.isDimmed === true && !look.isSelected;
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });

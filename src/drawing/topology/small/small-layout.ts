@@ -96,7 +96,11 @@ function hasOverlaps({ spots, frames }: Piece): boolean {
 	return boxes.some((box, index) => boxes.slice(0, index).some((other) => overlapArea(box, other) > 1));
 }
 
-function compose(context: PieceContext, parts: Parts, { body, widthPx }: { body: Piece; widthPx: number }): SmallLayout {
+function compose(
+	context: PieceContext,
+	parts: Parts,
+	{ body, widthPx }: { body: Piece; widthPx: number },
+): SmallLayout {
 	const laptop = parts.laptop === undefined ? [] : [singlePiece(context, parts.laptop, "left")];
 	const corner = laptop.filter(({ width }) => width + smallHeadingSize.width <= widthPx);
 	const asides = parts.asides.length === 0 ? [] : [rowPiece(context, parts.asides, widthPx)];

@@ -47,7 +47,10 @@ const standsOut = ({ state, isSelected }: LinkLook): boolean =>
 	isSelected === true || (state !== "up" && state !== "blocked");
 
 /** @returns a function that gives the lines for a scene, the faulty ones last */
-export function prepareLines(plan: Plan, { spots, frames }: SmallLayout): (scene: TopologyScene) => readonly SmallLine[] {
+export function prepareLines(
+	plan: Plan,
+	{ spots, frames }: SmallLayout,
+): (scene: TopologyScene) => readonly SmallLine[] {
 	const spotOf = new Map(spots.map((spot) => [spot.vertex, spot]));
 	const frameOf = new Map(frames.flatMap((frame) => frame.nodes.map((node) => [node, frame] as const)));
 	const loose = spots.filter(({ vertex }) => !frameOf.has(vertex));

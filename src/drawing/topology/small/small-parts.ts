@@ -19,7 +19,9 @@ export interface FramePart {
 }
 
 export type Part =
-	{ readonly kind: "single"; readonly vertex: number } | FramePart | (Omit<FramePart, "kind"> & { readonly kind: "ring" });
+	| { readonly kind: "single"; readonly vertex: number }
+	| FramePart
+	| (Omit<FramePart, "kind"> & { readonly kind: "ring" });
 
 export interface Parts {
 	readonly tiers: readonly (readonly Part[])[];

@@ -166,7 +166,11 @@ function ringPiece(context: PieceContext, nodes: readonly number[]): Piece {
 	return pieceOfSpots(spots);
 }
 
-function framePiece(context: PieceContext, { group, nodes, headNode }: Omit<FramePart, "kind">, widthPxMax: number): Piece {
+function framePiece(
+	context: PieceContext,
+	{ group, nodes, headNode }: Omit<FramePart, "kind">,
+	widthPxMax: number,
+): Piece {
 	const { fontPx, memberRadius: radius } = context;
 	const names = memberNames(context, nodes);
 	const spotAt = (vertex: number, at: Point, name = ""): Spot =>

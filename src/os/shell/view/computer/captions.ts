@@ -55,11 +55,22 @@ function readComputer(props: CaptionProps): ComputerState {
 	};
 }
 
-function detailsOf({ machines, file }: ComputerState, node: number): readonly Detail[] {
+function detailsOf(
+	{ plan }: CaptionProps,
+	{ machines, file, handovers }: ComputerState,
+	node: number,
+): readonly Detail[] {
 	const { tasks = [], copies = [] } = machines.find((machine) => machine.node === node) ?? {};
-	const cores = tasks.map(({ core, description: text, event }) => ({ label: labels.tasks.core(core), text, event }));
-	if (file === undefined || copies.length === 0) return cores;
-	return [...cores, { label: labels.copies.blocksOf(file.name), text: copies.map(({ slot }) => slot + 1).join(", ") }];
+	const takers = handovers.flatMap(({ kind, from, to }) => (kind === "takeover" && from === node ? [to] : []));
+	const takerNames = plan.nodes.flatMap(({ name }, index) => (takers.includes(index) ? [name] : []));
+	const blocks = copies.flatMap(({ slot, state }) => (state === "missing" || state === "pending" ? [] : [slot + 1]));
+	return [
+		...(takers.length === 0 ? [] : [{ label: labels.tasks.title, text: labels.tasks.takenOver(takerNames) }]),
+		...tasks.map(({ core, description: text, event }) => ({ label: labels.tasks.core(core), text, event })),
+		...(file === undefined || blocks.length === 0
+			? []
+			: [{ label: labels.copies.title, text: labels.copies.held(file.isOneBlock ? [] : blocks, file.name) }]),
+	];
 }
 
 export const computerCaptions: CaptionSource = {
@@ -82,6 +93,6 @@ export const computerCaptions: CaptionSource = {
 	readForTimeline: readTimeline,
 	read(props) {
 		const computer = readComputer(props);
-		return { byNode: new Map(), computer, detailsOf: (node) => detailsOf(computer, node) };
+		return { byNode: new Map(), computer, detailsOf: (node) => detailsOf(props, computer, node) };
 	},
 };

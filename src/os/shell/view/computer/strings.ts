@@ -6,10 +6,13 @@ import { formatThousands } from "../../../../shared/units.ts";
 const bytesPerKilobyte = 1_024;
 const namedMachinesMax = 3;
 
+const listAll = (items: readonly (string | number)[]): string =>
+	items.length === 1 ? items.join() : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
+
 function nameMachines(names: readonly string[]): readonly string[] {
 	const count = pluralise(names.length, "machine");
 	if (names.length > namedMachinesMax) return [count];
-	return [names.length === 1 ? names.join() : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`, count];
+	return [listAll(names), count];
 }
 
 function shareOfBytes(partBytes: number, wholeBytes: number): string {
@@ -52,6 +55,8 @@ export const computerStrings = {
 			move: (task: string, { from, to }: Ends) => `${task} moved from ${from} to ${to}`,
 			backup: (task: string, { from, to }: Ends) => `${to} runs a backup of ${task}, because ${from} is slow`,
 		},
+		title: "Tasks",
+		takenOver: (machines: readonly string[]) => `taken over by ${listAll(machines)}`,
 		core: (core: number) => `Core ${core + 1}`,
 	},
 	timeline: { busy: "busy", ioError: "I/O error", failed: (line: string) => `I/O error: ${line}` },
@@ -73,7 +78,10 @@ export const computerStrings = {
 		describe: (block: string, machine: string, state: string | undefined) =>
 			`${block} on ${machine}${state === undefined ? "" : ` (${state})`}`,
 		copied: (block: string, { from, to }: Ends) => `${to} copies ${block} from ${from}`,
-		blocksOf: (path: string) => `Blocks of ${path}`,
+		title: "Holds",
+		/** @param blocks empty for a file of one block */
+		held: (blocks: readonly number[], path: string) =>
+			`${blocks.length === 0 ? "a copy" : `block${blocks.length === 1 ? "" : "s"} ${listAll(blocks)}`} of ${path}`,
 	},
 	file: {
 		extent: (blocks: number) => (blocks === 0 ? "is empty" : `in ${pluralise(blocks, "block")}`),

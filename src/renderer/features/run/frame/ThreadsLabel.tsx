@@ -18,7 +18,7 @@ export function ThreadsLabel(): ReactElement {
 	const text = useRunState(({ present }) => summariseThreads(situation, present?.view.nodes ?? []).text);
 	const { reason } = summariseThreads(situation, []);
 	const inspect = (): void => {
-		inspectorView.set({ isThreadWanted: true });
+		inspectorView.set({ isThreadWanted: true, isDetailsOpen: true });
 		run.selection.inspect({ kind: "node", node: nodeToInspect(run.state) });
 	};
 	const className = situation.sharingText === null ? "run-threads" : "run-threads is-shared";

@@ -19,7 +19,7 @@ import {
 	TrafficCone,
 	Wrench,
 } from "lucide-react";
-import type { ReactElement } from "react";
+import type { PropsWithChildren, ReactElement } from "react";
 import { type LinkState, linkTones, type NodeState, nodeTones } from "../../../../drawing/node-state.ts";
 import { strings } from "../../../strings.ts";
 
@@ -47,12 +47,13 @@ const linkIcons: { readonly [state in LinkState]: LucideIcon } = {
 	lossy: CloudRain,
 };
 
-export function NodeStateText({ state }: { readonly state: NodeState }): ReactElement {
+export function NodeStateText({ state, children }: PropsWithChildren<{ readonly state: NodeState }>): ReactElement {
 	const Icon = nodeIcons[state];
 	return (
 		<span className={`state tone-${nodeTones[state]}`}>
 			<Icon size={16} strokeWidth={2.4} aria-hidden="true" />
 			{strings.nodeStates[state]}
+			{children}
 		</span>
 	);
 }

@@ -98,7 +98,7 @@ export const clusterStrings = {
 		label: "Small cluster",
 		title: (time: string) => `Cluster at ${time}`,
 		nodes: "Nodes of the cluster",
-		side: (letter: string) => `on side ${letter} of the partition`,
+		side: (letter: string) => `in group ${letter} of the partition`,
 		links: (node: string | undefined) => (node === undefined ? "Links" : `Links of ${node}`),
 		linksButton: "Cut or heal a link",
 		linksHint: "Choose a link to cut or heal. You can also right-click a line.",

@@ -1,5 +1,6 @@
 /** UI strings for the panels and views: events, inspector, checks, timeline, branches, charts, requests, notes. */
 
+import type { DropReason } from "../../../../shared/events/event-schema.ts";
 import { pluralise } from "../../../../shared/plural.ts";
 import { branchOriginLabel } from "../../../../shared/projection/common-labels.ts";
 import { modifierNames } from "../../../strings/key-names.ts";
@@ -30,6 +31,33 @@ export const inspectionStrings = {
 		nothing: "Nothing selected",
 		nothingHint: "Select a node, link, event or check in a drawing or a list.",
 		details: "Details",
+		detailsHint: "clock, messages, timers, thread",
+		since: (time: string) => ` since ${time}`,
+		now: "Now",
+		role: "Role",
+		moreActions: "More…",
+		causes: "Causes",
+		effects: "Effects",
+		message: "Message",
+		times: "Times",
+		position: ({ index, lamport }: { readonly index: number; readonly lamport: number }) =>
+			`Event ${index}, Lamport time ${lamport}`,
+		headlines: {
+			sent: (from: string, to: string, isReply: boolean) => `${from} sent a ${isReply ? "reply" : "message"} to ${to}`,
+			delivered: (to: string, from: string) => `${to} received a message from ${from}`,
+			lost: (from: string, to: string) => `A message from ${from} to ${to} was lost`,
+			lossReasons: {
+				loss: "The link lost it by chance.",
+				corruption: "It was corrupted on the way.",
+				cut: "The link is cut.",
+				partition: "A partition separates the two nodes.",
+				noRoute: "No route leads to the receiver.",
+				queueFull: "A queue on the way was full.",
+				nodeDown: "The receiver is down.",
+				tooLarge: "It is too large.",
+				command: "A command dropped it.",
+			} satisfies Record<DropReason, string>,
+		},
 		ram: "Memory",
 		ramHint: "lost in a crash",
 		disk: "Disk",
@@ -109,7 +137,6 @@ export const inspectionStrings = {
 		timers: "Timers",
 		none: "None",
 		dueIn: (text: string) => `in ${text}`,
-		fields: "Details",
 		from: "From",
 		to: "To",
 		link: "Link",
@@ -126,13 +153,8 @@ export const inspectionStrings = {
 		futureTime: (time: string, left: string) => `${time}, in ${left}`,
 		unknown: "not known",
 		notInTransit: "no longer in transit",
-		noBody: "Empty",
 		notArrived: "It has not arrived.",
-		result: "Result",
 		showAllEvents: "Show all its events",
-		goToSending: "Go to sending",
-		goToDelivery: "Go to delivery",
-		received: "Received",
 		processed: "Processed",
 		sent: "Sent",
 		past: (count: number, more: boolean) => `${pluralise(count, "cause")}${more ? " or more" : ""}`,
@@ -185,7 +207,6 @@ export const inspectionStrings = {
 		goToTime: "Go to this time",
 		forkBefore: "New branch before this",
 		noteHere: "Add note",
-		lamport: "Lamport",
 		body: "Contents",
 		failed: "This could not be loaded.",
 		outdated: "This version of Quorate cannot repeat this run, so it cannot show the node's memory and drives.",

@@ -1,6 +1,5 @@
-/** Inspector for an event: its fields, causes and effects. */
+/** Inspector for an event: what happened, and then its causes, effects and contents, folded. */
 
-import { GitFork, Locate, StickyNote } from "lucide-react";
 import type { ReactElement } from "react";
 import type { PagedEvent } from "../../../../../application/contract/event-page.ts";
 import { decodeEventBody } from "../../../../../shared/projection/event-text.ts";
@@ -13,8 +12,9 @@ import { strings } from "../../../../strings.ts";
 import { causalEventsMax } from "../../state/feeds/event-detail.ts";
 import { CrashError, crashErrorOf } from "../program/CrashError.tsx";
 import { DataTree } from "./DataTree.tsx";
-import { eventTitle } from "./event-title.ts";
-import { MessageCard, useMessageCard } from "./MessageCard.tsx";
+import { eventHeadline } from "./event-title.ts";
+import { FoldedBlock } from "./FoldedBlock.tsx";
+import { MessageHandling, useMessageCard } from "./MessageCard.tsx";
 import { RelatedEvents } from "./RelatedEvents.tsx";
 
 const labels = strings.inspect;
@@ -31,79 +31,82 @@ export function EventInspector(): ReactElement | null {
 	const { event, neighbours } = detail;
 	const error = run.programNodes.length > 0 ? crashErrorOf(event) : "";
 	const causes = neighbours.filter(({ relation }) => causeRelations.includes(relation));
-	const effects = neighbours.filter(({ relation }) => !causeRelations.includes(relation));
+	const handled = new Set(card?.after.map(({ index }) => index));
+	const effects = neighbours.filter(({ relation, index }) => !causeRelations.includes(relation) && !handled.has(index));
+	const hasNoEnd = card?.delivered === null && event.kind === "messageSent";
+	const { title, note } = eventHeadline(event, run.plan);
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
+				<p className="soft number inspect-event" data-event={event.index}>
+					{formatTimestamp(event.atUs).replace(/s$/, " s")}
+				</p>
+				<div className="event-headline">
+					<h2 className="event-title">{title}</h2>
+					{note !== "" && <p className="soft">{note}</p>}
+				</div>
 				{token?.event === event.index && <p className="inspect-token">{token.description}</p>}
 				{token?.event === event.index && token.eventNote !== undefined && <p>{token.eventNote}</p>}
-				<div>
-					<p className="mono soft inspect-event">
-						{formatTimestamp(event.atUs)} · #{event.index} · {labels.lamport} {event.lamport}
-					</p>
-					<h2 className="event-title">{eventTitle(event, run.plan)}</h2>
-				</div>
 				<CrashError error={error} />
 				<div className="inspect-actions">
 					<button type="button" className="button" onClick={() => run.seek(event.atUs)}>
-						<Locate size={16} aria-hidden="true" /> {labels.goToTime}
-					</button>
-					<button type="button" className="button" onClick={() => void run.fork(event.atUs)}>
-						<GitFork size={16} aria-hidden="true" /> {labels.forkBefore}
+						{labels.goToTime}
 					</button>
 					<button type="button" className="button" onClick={() => run.panels.setSide("notes")}>
-						<StickyNote size={16} aria-hidden="true" /> {labels.noteHere}
+						{labels.noteHere}
+					</button>
+					<button type="button" className="button" onClick={() => void run.fork(event.atUs)}>
+						{labels.forkBefore}
 					</button>
 				</div>
-				{causality !== null && (
-					<div className="inspect-cone">
-						<span className="chip accent">
-							◀ {labels.past(causality.past.size, causality.past.size >= causalEventsMax)}
-						</span>
-						<span className="chip warning">
-							{labels.future(causality.future.size, causality.future.size >= causalEventsMax)} ▶
-						</span>
-					</div>
-				)}
-				{card === null ? (
-					<>
-						{causes.length > 0 && <RelatedEvents title={labels.received} items={causes} />}
-						<EventContents event={event} showsBody={error === ""} />
-						{effects.length > 0 && <RelatedEvents title={labels.sent} items={effects} />}
-					</>
-				) : (
-					<MessageCard event={event} card={card} neighbours={neighbours} />
-				)}
+				<div>
+					<FoldedBlock flag="areCausesOpen" title={labels.causes}>
+						{causality !== null && (
+							<p className="chip accent">
+								◀ {labels.past(causality.past.size, causality.past.size >= causalEventsMax)}
+							</p>
+						)}
+						<RelatedEvents items={causes} />
+					</FoldedBlock>
+					<FoldedBlock flag="areEffectsOpen" title={labels.effects}>
+						{causality !== null && (
+							<p className="chip warning">
+								{labels.future(causality.future.size, causality.future.size >= causalEventsMax)} ▶
+							</p>
+						)}
+						{hasNoEnd && <p className="soft">{labels.notArrived}</p>}
+						<RelatedEvents items={effects} />
+						{card !== null && <MessageHandling after={card.after} />}
+					</FoldedBlock>
+					<FoldedBlock flag="isContentOpen" title={event.kind.startsWith("message") ? labels.message : labels.details}>
+						<EventContents event={event} carrier={error === "" ? (card?.sent ?? event) : null} />
+					</FoldedBlock>
+				</div>
 			</div>
 		</Scroll>
 	);
 }
 
-/** The event's fields and body. */
-function EventContents({
-	event,
-	showsBody,
-}: {
+interface EventContentsProps {
 	readonly event: PagedEvent;
-	readonly showsBody: boolean;
-}): ReactElement {
+	/** The event whose body is shown. Of a message's events, only the send has one. */
+	readonly carrier: PagedEvent | null;
+}
+
+function EventContents({ event, carrier }: EventContentsProps): ReactElement {
 	const run = useRun();
 	const fields = Object.entries(new NameResolver(run.plan).fields(event)).filter(([, value]) => value !== null);
-	const body = decodeEventBody(event, run.plan, run.bodies);
+	const body = carrier === null ? null : decodeEventBody(carrier, run.plan, run.bodies);
 	return (
-		<section className="block">
-			<header>
-				<h3>{labels.fields}</h3>
-			</header>
-			<div>
-				<DataTree value={{ kind: event.kind, ...Object.fromEntries(fields) }} />
-				{showsBody && body !== null && body !== "" && (
-					<>
-						<p className="label">{labels.body}</p>
-						<DataTree value={body} />
-					</>
-				)}
-			</div>
-		</section>
+		<>
+			{body !== null && body !== "" && (
+				<>
+					<p className="label">{labels.body}</p>
+					<DataTree value={body} />
+				</>
+			)}
+			<p className="label">{labels.position(event)}</p>
+			<DataTree value={{ kind: event.kind, ...Object.fromEntries(fields) }} />
+		</>
 	);
 }

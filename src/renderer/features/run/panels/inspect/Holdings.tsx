@@ -1,67 +1,74 @@
-/** The details that a node's services give, and the things on its shelves. Each leads to its event. */
+/** What a node does and holds: its faults, its services' details, and the things on its shelves, which lead to their events. */
 import type { ReactElement } from "react";
+import { factorText } from "../../../../../drawing/band-amounts.ts";
 import { outlineLab } from "../../../../../drawing/lab-outline.ts";
 import { captionsByName } from "../../../../../os/profiles.ts";
 import { capitalise } from "../../../../../shared/check/check-sentence.ts";
-import type { Detail, SelectedToken, Shelf, ShelfPlace } from "../../../../../shared/view/shelves.ts";
+import { describeFaults } from "../../../../../shared/command/fault-events.ts";
+import type { NodeView } from "../../../../../shared/events/snapshot.ts";
+import { groupBy } from "../../../../../shared/group-by.ts";
+import type { Detail, SelectedToken } from "../../../../../shared/view/shelves.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import { captionFeedOf } from "../../../../views/caption-feed.ts";
 
+const labels = strings.inspect;
 const rowsMax = 100;
 
-export function Holdings({ node }: { readonly node: number }): ReactElement {
+type Row = Detail & { readonly token?: SelectedToken };
+
+function useRows(node: number, view: NodeView): readonly Row[] {
 	const run = useRun();
-	const { shelves = [], detailsOf } = useStore(captionFeedOf(run), (captions) => captions);
+	const { byNode, whileStopped, shelves = [], detailsOf } = useStore(captionFeedOf(run), (captions) => captions);
+	const faults = [
+		...(view.factorMilli === 1_000 ? [] : [labels.cpuFactor(factorText(view.factorMilli))]),
+		...describeFaults(view.faults ?? {}),
+	];
+	const caption = (view.status === "up" ? byNode : whileStopped)?.get(node);
 	const places = outlineLab(run.plan, captionsByName).shelves.filter(({ nodes }) => nodes.includes(node));
-	return (
-		<>
-			{places.map((place) => {
-				const shelf = shelves.find((each) => each.place === place.id);
-				return shelf && <ShelfRows key={place.id} place={place} shelf={shelf} />;
-			})}
-			<Rows title={strings.inspect.details} rows={detailsOf?.(node) ?? []} />
-		</>
-	);
+	const shelved = places.flatMap(({ id, noun }) => {
+		const { tokens = [], unlistedCount = 0 } = shelves.find(({ place }) => place === id) ?? {};
+		const label = capitalise(noun[1]);
+		const omittedCount = unlistedCount + Math.max(0, tokens.length - rowsMax);
+		return [
+			...tokens.slice(0, rowsMax).map((token) => ({ label, text: token.description, event: token.event, token })),
+			...(omittedCount > 0 ? [{ label, text: labels.more(omittedCount) }] : []),
+		];
+	});
+	const details = detailsOf?.(node) ?? [];
+	return [
+		...faults.map((text) => ({ label: labels.faults, text })),
+		...(caption === undefined ? [] : [{ label: labels.now, text: caption.text }]),
+		...details.slice(0, rowsMax),
+		...(details.length > rowsMax ? [{ label: "", text: labels.more(details.length - rowsMax) }] : []),
+		...shelved,
+	];
 }
 
-function ShelfRows({ place, shelf }: { readonly place: ShelfPlace; readonly shelf: Shelf }): ReactElement {
-	const rows = shelf.tokens.map((token) => ({ label: "", text: token.description, event: token.event, token }));
-	return <Rows title={capitalise(place.noun[1])} rows={rows} unlistedCount={shelf.unlistedCount ?? 0} />;
-}
-
-interface RowsProps {
-	readonly title: string;
-	readonly rows: readonly (Detail & { readonly token?: SelectedToken })[];
-	readonly unlistedCount?: number;
-}
-
-function Rows({ title, rows, unlistedCount = 0 }: RowsProps): ReactElement | null {
+export function Holdings({ node, view }: { readonly node: number; readonly view: NodeView }): ReactElement | null {
 	const { selection } = useRun();
+	const rows = useRows(node, view);
 	if (rows.length === 0) return null;
-	const omittedCount = unlistedCount + Math.max(0, rows.length - rowsMax);
 	return (
-		<section className="block">
-			<header>
-				<h3>{title}</h3>
-			</header>
-			<ul className="inspect-list holdings">
-				{rows.slice(0, rowsMax).map(({ label, text, event, token }, position) => (
-					// biome-ignore lint/suspicious/noArrayIndexKey: two rows can be equal, and the focus should stay in its place
-					<li key={position}>
-						{label !== "" && <span className="soft">{label}</span>}
-						{event === undefined ? (
-							<span>{text}</span>
-						) : (
-							<button type="button" onClick={() => selection.inspect({ kind: "event", index: event }, token)}>
-								{text}
-							</button>
-						)}
-					</li>
-				))}
-				{omittedCount > 0 && <li className="soft">{strings.workspace.moreMessages(omittedCount)}</li>}
-			</ul>
-		</section>
+		<dl className="holdings">
+			{groupBy(rows, ({ label }) => label).map((group) => (
+				<div key={group[0].label}>
+					<dt>{group[0].label}</dt>
+					{group.map(({ text, event, token }, position) => (
+						// biome-ignore lint/suspicious/noArrayIndexKey: two rows can be equal, and the focus should stay in its place
+						<dd key={position}>
+							{event === undefined ? (
+								text
+							) : (
+								<button type="button" onClick={() => selection.inspect({ kind: "event", index: event }, token)}>
+									{text}
+								</button>
+							)}
+						</dd>
+					))}
+				</div>
+			))}
+		</dl>
 	);
 }

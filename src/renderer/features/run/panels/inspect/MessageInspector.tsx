@@ -15,6 +15,7 @@ import { isSameFlight } from "../../state/run-state.ts";
 import { flightRouteTexts, flightStateOf } from "../cluster-texts.ts";
 import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
+import { FoldedBlock } from "./FoldedBlock.tsx";
 
 const labels = strings.inspect;
 const searchedEventsMax = 2_000;
@@ -39,7 +40,7 @@ async function findSendEvent(
 
 /** @param nowUs null if the message is no longer in flight, which omits what was expected of it */
 function timeItems(
-	{ enteredUs, arrivesUs, fate, lostUs, reason, waitsFor }: FlightView,
+	{ enteredUs, arrivesUs, fate, lostUs, waitsFor }: FlightView,
 	nowUs: number | null,
 	isLastLink: boolean,
 ): readonly KeyValueItem[] {
@@ -52,16 +53,11 @@ function timeItems(
 			? formatTimestamp(atUs)
 			: labels.futureTime(formatTimestamp(atUs), formatShortDuration(atUs - nowUs));
 	const entered = { key: labels.entered, value: formatPastTime(enteredUs) };
-	const reasonItems = reason === undefined ? [] : [{ key: labels.lossReason, value: dropText(reason) }];
 	// The two times are equal if it is not known when the message entered the link.
 	if (lostUs !== null)
-		return [
-			...(enteredUs < lostUs ? [entered] : []),
-			{ key: labels.lostAt, value: formatPastTime(lostUs) },
-			...reasonItems,
-		];
+		return [...(enteredUs < lostUs ? [entered] : []), { key: labels.lostAt, value: formatPastTime(lostUs) }];
 	if (nowUs === null) return [entered];
-	if (fate === "lost") return [entered, { key: labels.lostLater, value: formatFutureTime(arrivesUs) }, ...reasonItems];
+	if (fate === "lost") return [entered, { key: labels.lostLater, value: formatFutureTime(arrivesUs) }];
 	const key = isLastLink ? labels.arrives : labels.reachesSwitch;
 	if (waitsFor !== undefined) return [entered, { key, value: labels.waitsFor[waitsFor] }];
 	return [entered, { key, value: arrivesUs < 0 ? labels.unknown : formatFutureTime(arrivesUs) }];
@@ -104,19 +100,21 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 						{ key: labels.to, value: nameOfNode(flight.to) },
 						...(route === null ? [] : [{ key: labels.link, value: route.link }]),
 						...(onward === null || !isMoving ? [] : [{ key: labels.onward, value: onward }]),
-						...timeItems(flight, liveFlight === undefined ? null : nowUs, onward === null),
+						...(flight.reason === undefined || (flight.lostUs === null && liveFlight === undefined)
+							? []
+							: [{ key: labels.lossReason, value: dropText(flight.reason) }]),
 					]}
 				/>
-				{body !== null && (
-					<section className="block">
-						<header>
-							<h3>{labels.body}</h3>
-						</header>
-						<div>
+				<div>
+					<FoldedBlock flag="isDetailsOpen" title={labels.times}>
+						<KeyValue items={timeItems(flight, liveFlight === undefined ? null : nowUs, onward === null)} />
+					</FoldedBlock>
+					{body !== null && (
+						<FoldedBlock flag="isContentOpen" title={labels.body}>
 							<DataTree value={body} />
-						</div>
-					</section>
-				)}
+						</FoldedBlock>
+					)}
+				</div>
 				{sendEvent !== null && (
 					<div className="inspect-actions">
 						<button

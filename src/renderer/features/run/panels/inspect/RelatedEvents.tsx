@@ -17,17 +17,20 @@ export function RelatedEvents({
 	items,
 	timeText = formatTimestamp,
 }: {
-	readonly title: string;
+	readonly title?: string;
 	readonly items: readonly RelatedEvent[];
 	/** By default to the microsecond, which orders an event and its neighbours. */
 	readonly timeText?: (us: number) => string;
-}): ReactElement {
+}): ReactElement | null {
 	const run = useRun();
+	if (items.length === 0) return null;
 	return (
 		<section className="block">
-			<header>
-				<h3>{title}</h3>
-			</header>
+			{title !== undefined && (
+				<header>
+					<h3>{title}</h3>
+				</header>
+			)}
 			<div className="neighbours">
 				{items.map(({ index, atUs, relation, text }) => (
 					<button

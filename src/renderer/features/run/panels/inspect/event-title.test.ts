@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../../../test/support/kernel/tiny-plan.ts";
 import { encode } from "../../../../../shared/codec.ts";
 import type { DecodedEvent } from "../../../../../shared/events/event-record.ts";
-import { eventTitle } from "./event-title.ts";
+import { eventHeadline } from "./event-title.ts";
 
 const plan = {
 	...tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [] }, new Map()),
@@ -20,9 +20,15 @@ const makeEvent = (kind: string, fields: object, body: unknown): DecodedEvent =>
 	}) as unknown as DecodedEvent;
 
 test("the title omits only the event's body", () => {
-	expect(eventTitle(makeEvent("factStated", {}, { key: "k" }), plan)).toBe("a published what.was");
-	expect(eventTitle(makeEvent("messageSent", { to: 1, sequence: 7, inReplyTo: 0 }, ["x", "y"]), plan)).toBe(
-		"a#7 sent to b: what.was",
-	);
-	expect(eventTitle(makeEvent("measured", { value: 3 }, undefined), plan)).toBe("a measured what.was = 3");
+	expect(eventHeadline(makeEvent("factStated", {}, { key: "k" }), plan).title).toBe("a published what.was");
+	expect(eventHeadline(makeEvent("measured", { value: 3 }, undefined), plan).title).toBe("a measured what.was = 3");
+});
+
+test.each([
+	["messageSent", { to: 1, inReplyTo: 0 }, "a sent a message to b", "what.was"],
+	["messageSent", { to: 1, inReplyTo: 7 }, "a sent a reply to b", "what.was"],
+	["messageDelivered", { from: 1 }, "a received a message from b", "what.was"],
+	["messageDropped", { to: 1, reason: "nodeDown" }, "A message from a to b was lost", "The receiver is down."],
+])("%s with %j is told as a sentence", (kind, fields, title, note) => {
+	expect(eventHeadline(makeEvent(kind, fields, ["x", "y"]), plan)).toEqual({ title, note });
 });
