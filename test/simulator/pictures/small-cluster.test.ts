@@ -151,7 +151,7 @@ test("crashes, pauses, spares, partitions and links are those of the kernel, und
 });
 
 test("rings mark the selected node, both ends of a message's event, and a turning point's nodes at its time only", () => {
-	const plan = labPlan("front-door");
+	const plan = { ...labPlan("front-door"), untilUs: 300_000 };
 	const { moments, events } = runCase({ plan, seed: 1, timesUs: [200_000] });
 	const moment = required(moments[0], "a moment");
 	const ringed = (more: Partial<RunState>): readonly string[] =>

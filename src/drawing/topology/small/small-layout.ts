@@ -3,6 +3,7 @@
  * then its nodes become tiles. Pure.
  */
 
+import { required } from "../../../shared/errors.ts";
 import { overlapArea, type Size } from "../../geometry/boxes.ts";
 import { legibleFontPxMin } from "../item-sizes.ts";
 import { listParts, type Part, type PartSource, type Parts } from "./small-parts.ts";
@@ -41,6 +42,9 @@ const gapPx = 5;
 /** Between tiers, for the links. */
 const tierGap = { xPxMin: 10, xPxMax: 56, yPx: 12 };
 const framesPerRowMax = 6;
+const stackedTiersMax = 3;
+/** More nodes cannot have names, so that is not tried. */
+const namedSpotsMax = 100;
 
 /** Fills rows of about equal length. */
 function wrap(pieces: readonly Piece[], widthPx: number): Piece {
@@ -69,6 +73,16 @@ function rowPiece(context: PieceContext, parts: readonly Part[], widthPx: number
 
 function inRows(context: PieceContext, { tiers }: Parts, widthPx: number): Piece {
 	const rows = tiers.map((tier) => rowPiece(context, tier, widthPx));
+	return joinPieces(rows, "y", { gapPx: tierGap.yPx });
+}
+
+/** For a long chain: several tiers share a row, and every other row runs backwards. */
+function inSerpentine(context: PieceContext, { tiers }: Parts, widthPx: number): Piece {
+	const length = Math.ceil(tiers.length / stackedTiersMax);
+	const rows = Array.from({ length: Math.ceil(tiers.length / length) }, (_, row) => {
+		const parts = tiers.slice(row * length, (row + 1) * length).flat();
+		return rowPiece(context, row % 2 === 0 ? parts : parts.toReversed(), widthPx);
+	});
 	return joinPieces(rows, "y", { gapPx: tierGap.yPx });
 }
 
@@ -122,15 +136,24 @@ function compose(
 export function layOutSmallCluster(source: PartSource, { width: widthPx, height }: Size): SmallLayout {
 	const all = listParts(source);
 	const parts = { ...all, tiers: all.tiers.filter(({ length }) => length > 0) };
-	const arrangements = parts.tiers.length > 1 ? [inColumns, inRows] : [inRows];
-	const tried: SmallLayout[] = [];
-	for (const density of densities)
-		for (const arrange of arrangements) {
+	const { tiers, asides } = parts;
+	const arrangements = [{ parts, arrange: tiers.length > 1 ? inColumns : inRows }];
+	if (tiers.length > 1) arrangements.push({ parts, arrange: inRows });
+	if (tiers.length > stackedTiersMax + 1) arrangements.push({ parts, arrange: inSerpentine });
+	if (asides.length > 0) {
+		const joined = [...tiers.slice(0, -1), [...(tiers.at(-1) ?? []), ...asides]];
+		arrangements.push({ parts: { ...parts, tiers: joined, asides: [] }, arrange: inRows });
+	}
+	const tried: { readonly layout: SmallLayout; readonly isClear: boolean }[] = [];
+	const hasNames = source.plan.nodes.length - source.hidden.size <= namedSpotsMax;
+	for (const density of densities.filter(({ memberNames }) => hasNames || memberNames === "none"))
+		for (const { parts: own, arrange } of arrangements) {
 			const context = { ...density, plan: source.plan };
-			const layout = compose(context, parts, { body: arrange(context, parts, widthPx), widthPx });
+			const layout = compose(context, own, { body: arrange(context, own, widthPx), widthPx });
 			const isClear = layout.width <= widthPx && !hasOverlaps(layout);
 			if (isClear && layout.height <= height) return layout;
-			if (isClear || (tried.length === 0 && density === densities.at(-1) && arrange === inRows)) tried.push(layout);
+			tried.push({ layout, isClear });
 		}
-	return tried.reduce((lowest, layout) => (layout.height < lowest.height ? layout : lowest));
+	tried.sort((a, b) => Number(b.isClear) - Number(a.isClear) || a.layout.height - b.layout.height);
+	return required(tried[0], "a layout").layout;
 }

@@ -96,7 +96,7 @@ export function prepareLines(
 			const look = scene.links[link];
 			return look !== undefined && standsOut(look) ? [{ planned, link, look }] : [];
 		});
-		const avoided = notable.length > routedFaultsMax ? [] : loose.map(({ box }) => box);
+		const avoided = notable.length > routedFaultsMax ? [] : spots.map(({ box }) => box);
 		const own = notable.map(({ planned, link, look }) => ({ links: [link], points: pathOf(planned, avoided), look }));
 		return [...shared, ...own.filter(({ points }) => points.length > 0)];
 	};

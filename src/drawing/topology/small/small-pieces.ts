@@ -175,7 +175,8 @@ function framePiece(
 	const names = memberNames(context, nodes);
 	const spotAt = (vertex: number, at: Point, name = ""): Spot =>
 		createSpot(context, { vertex, ...at, radius, name, side: "below" });
-	const samples = nodes.map((node, index) => pieceOfSpots([spotAt(node, { x: 0, y: 0 }, names[index])]));
+	const measured = context.memberNames === "none" ? nodes.slice(0, 1) : nodes;
+	const samples = measured.map((node, index) => pieceOfSpots([spotAt(node, { x: 0, y: 0 }, names[index])]));
 	const nameGapPx = context.memberNames === "none" ? 0 : ringRoomPx;
 	const pitchX = Math.max(...samples.map(({ width }) => width)) + nameGapPx;
 	const pitchY = Math.max(...samples.map(({ height }) => height));
