@@ -120,7 +120,7 @@ test.each(sampledCases.map((viewCase) => [viewCase.view, viewCase] as const))(
 		expect(await driver.axe(undefined, scope), "highlighted, light").toEqual([]);
 		expect(await page.evaluate(findMisfits), "highlighted").toEqual([]);
 		await driver.showPanel("Inspect");
-		const selectedEventIndex = (await page.locator(".inspect-event").innerText()).match(/#(\d+)/)?.[1] ?? "none";
+		const selectedEventIndex = await page.locator(".inspect-event").getAttribute("data-event");
 		expect(eventIndexes).toContain(selectedEventIndex);
 		expect(driver.pageErrors).toEqual([]);
 	},

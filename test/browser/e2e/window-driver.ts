@@ -157,6 +157,12 @@ export class WindowDriver {
 		else await this.#switchTo(eventLists.includes(name) ? "Events" : "Services", name);
 	}
 
+	/** Opens a folded section of the selection's card. */
+	async unfold(name: string): Promise<void> {
+		const toggle = this.page.locator(".is-foldable").getByRole("button", { name, exact: true });
+		if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+	}
+
 	/** Presses one of the window's keys, wherever the focus is. */
 	async pressKey(key: string): Promise<void> {
 		await this.leaveTerminal();

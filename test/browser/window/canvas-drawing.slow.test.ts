@@ -93,6 +93,7 @@ test("an in-flight message is drawn as an envelope, becomes a cross when dropped
 	const messageName = (await row.locator(".row-name").textContent()) ?? "";
 	await row.locator(".row-name").press("Enter");
 	await driver.page.locator(".inspect-head", { hasText: messageName }).waitFor();
+	await driver.unfold("Times");
 	const arrivalMs = async (): Promise<number> => {
 		const text =
 			(await driver.page.locator(".view-facts div", { hasText: "Arrives" }).locator("dd").textContent()) ?? "";

@@ -57,6 +57,7 @@ test("a node's context menu pauses, slows, crashes and restarts it, and sets its
 	await clickMenuItem(otherPosition, "Change clock…");
 	await moveSlider("Rate", "ArrowRight", 1, "drift web-2 200ppm");
 	await inspect(position);
+	await driver.unfold("Details");
 	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
 	await expect.poll(() => fieldValue("Starts").textContent(), eventually).toBe("2");
 	await driver.runUntil("3s");
@@ -120,7 +121,8 @@ test("the inspector shows that a crash clears memory but not the disk, and a wip
 	await memorySection.locator(".tree-row").first().waitFor();
 	await diskSection.locator("summary").first().waitFor();
 	const files = await diskSection.locator("summary .mono").allTextContents();
-	const timers = driver.page.locator(".block", { hasText: "Timers" }).locator("li");
+	await driver.unfold("Details");
+	const timers = driver.page.locator(".block .block", { hasText: "Timers" }).locator("li");
 	await timers
 		.filter({ hasText: /in [\d.]+ (ms|µs|s)$/ })
 		.first()

@@ -68,6 +68,7 @@ test("the inspector never breaks a line inside a word or between a number and it
 		await driver.showPanel("Nodes");
 		await driver.row(name).getByRole("button", { name, exact: true }).press("Enter");
 		await driver.page.locator(".inspect-head h2", { hasText: "web-2" }).waitFor();
+		if (name === "web-2") await driver.unfold("Details");
 		await fieldValue(name === "web-2" ? "Node clock" : "Lost so far").waitFor();
 		expect(await findLayoutProblems()).toEqual([]);
 	}
@@ -77,6 +78,7 @@ test("the inspector never breaks a line inside a word or between a number and it
 	await driver.page.getByText(/^Messages in transit: /).click();
 	const row = driver.page.locator(".messages-under-way tbody tr", { hasText: "crowd → balancer" }).first();
 	await row.locator(".row-name").press("Enter");
+	await driver.unfold("Times");
 	await fieldValue("On this link since").waitFor();
 	// This link's minimum latency is 20 ms.
 	await expect
@@ -90,7 +92,8 @@ test("the inspector lists a paused node's inbox, which empties on resume", async
 	await openRun({ lab: "front-door", commands: ["300ms pause web-1"], time: "600ms" });
 	await driver.waitForRowState("web-1", "paused");
 	await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).press("Enter");
-	const inbox = driver.page.locator(".block", {
+	await driver.unfold("Details");
+	const inbox = driver.page.locator(".block .block", {
 		has: driver.page.getByRole("heading", { name: "Inbox", exact: true }),
 	});
 	const rows = inbox.locator("li");

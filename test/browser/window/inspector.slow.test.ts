@@ -70,9 +70,10 @@ test("the inspector shows a message's receipt, its processing and the messages s
 	await healthChecks.first().waitFor();
 	await healthChecks.nth(Math.floor((await healthChecks.count()) / 2)).click();
 	await driver.keyboard.press("i");
+	for (const title of ["Causes", "Effects", "Message"]) await driver.unfold(title);
+	await driver.page.locator(".neighbour", { hasText: /sent here.*sent to web-1: http\.health/ }).waitFor();
 	const sectionHeadings = driver.page.locator(".block > header h3");
-	for (const title of ["Received", "Sent", "Processed", "Sent"])
-		await sectionHeadings.filter({ hasText: title }).first().waitFor();
+	for (const title of ["Processed", "Sent"]) await sectionHeadings.filter({ hasText: title }).first().waitFor();
 	expect(await driver.axe()).toEqual([]);
 });
 

@@ -14,7 +14,7 @@ beforeEach(async () => {
 	await openRun({ lab: "front-door", commands: ["0s crash web-3"], time: "3920ms" });
 });
 
-test("the menu, buttons, shortcut and palette explain why a crashed node cannot be paused", async () => {
+test("the menu, shortcut and palette explain why a crashed node cannot be paused", async () => {
 	const reason = "web-3 is down. Only a running node can be paused";
 	await driver.showNodes();
 	await driver.button("Actions for web-3").click();
@@ -27,8 +27,6 @@ test("the menu, buttons, shortcut and palette explain why a crashed node cannot 
 	await driver.button("web-3").click();
 	await driver.keyboard.press("z");
 	await driver.page.locator(".said-here .notice, .notice.warning", { hasText: `${reason}.` }).waitFor();
-	await driver.keyboard.press("Enter");
-	await driver.page.locator(`.inspect-actions [aria-disabled=true][title="${reason}"]`).waitFor();
 	await driver.keyboard.press("/");
 	await driver.keyboard.type("pause web-");
 	await driver.page.getByRole("option").filter({ hasText: "pause web-3" }).getByText(reason, { exact: true }).waitFor();

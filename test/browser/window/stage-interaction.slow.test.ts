@@ -45,9 +45,9 @@ test("a left click on a node or a link shows its actions as buttons, and keeps a
 	// While Notes is open, a click chooses the note's node instead.
 	await driver.button("Close the panel").click();
 	await driver.page.mouse.click(web1.x, web1.y);
-	await action("Pause").waitFor();
+	await action("Show events").waitFor();
 	await action("Crash").click();
-	await action("Restart").waitFor();
+	await action("Repair").waitFor();
 	await openNotes();
 	expect(await driver.page.getByRole("textbox", { name: "Add note" }).inputValue()).toBe("half a thought");
 	await driver.button("Close the panel").click();
