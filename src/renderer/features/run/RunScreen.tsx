@@ -30,7 +30,7 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 	const isOutdated = useStore(run.store, (state) => state.isOutdated);
 	const isOtherOutdated = useStore((comparison?.other ?? run).store, (state) => state.isOutdated);
 	const { freePlay } = run.plan;
-	const singleRunClass = `lab is-calm${isWatching ? " is-watching" : ""}${hasTerminal ? " has-terminal" : ""}`;
+	const singleRunClass = `lab${isWatching ? " is-watching" : ""}${hasTerminal ? " has-terminal" : ""}`;
 	return (
 		<RunContext value={run}>
 			{/* biome-ignore lint/a11y: not a control; it only moves the focus after a mouse click on one */}

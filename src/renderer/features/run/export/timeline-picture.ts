@@ -31,10 +31,10 @@ const hasOwnAxis = (run: RunController): boolean =>
 const hasMarkedEvents = ({ state }: RunController): boolean =>
 	state.selection?.kind === "event" || state.divergence !== null;
 
-/** The lanes are in the drawer's order. The search filters only events in simulation time. */
+/** The lanes are in the window's order. The search filters only events in simulation time. */
 export function visibleTimelineScope(run: RunController, visible: Scope, isEveryEvent: boolean): Scope {
 	const search = isEveryEvent && !hasOwnAxis(run) ? visible.search : null;
-	// Without a start, a run without faults would get an excerpt, which the drawer does not show.
+	// Without a start, a run without faults would get an excerpt, which the window does not show.
 	return { ...visible, fromUs: visible.fromUs ?? 0, nodes: chosenLanes(run.state.lanes), search };
 }
 
