@@ -163,7 +163,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 		.filter({ hasText: /restart/i })
 		.waitFor();
 	await driver.clockAt("00:08.000").waitFor();
-	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
+	expect(await page.locator(".branch-menu").count()).toBe(0);
 });
 
 test("Show why at the very beginning of an outage names its cause", async () => {
