@@ -87,3 +87,13 @@ test("a duration in the terminal opens Command under Services, and the charts fi
 	await page.setViewportSize({ width, height: height + 600 });
 	await expect.poll(heightPx, eventually).toBeGreaterThan(lowPx + 100);
 });
+
+test("a long list of checks scrolls, and leaves the time bar in the window", async () => {
+	const { page } = driver;
+	await page.setViewportSize({ width: 1280, height: 720 });
+	await openRun({ lab: "leader-election", time: "1s" });
+	await driver.showView("Checks");
+	await page.locator(".check").first().waitFor();
+	const bar = (await page.locator(".transport").boundingBox())!;
+	expect(bar.y + bar.height).toBeLessThanOrEqual(721);
+});

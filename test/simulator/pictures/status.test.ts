@@ -1,4 +1,4 @@
-/** The status sentence and the Overview's faults, for short runs of real labs and given answers of `quorate why`. */
+/** The status sentence and the causes, for short runs of real labs and given answers of `quorate why`. */
 
 import { expect, test, vi } from "vitest";
 import type { Step } from "../../../src/application/batch/explanation.ts";
@@ -316,7 +316,7 @@ test("a run whose only units are void is never called working", () => {
 	expect(sentenceOf({ ...input, health })).toMatch(/^Status: /);
 });
 
-test("without a fault to blame, the Overview names the setting, or says that Quorate cannot tell", () => {
+test("without a fault to blame, the window names the setting, or says that Quorate cannot tell", () => {
 	const noteOf = (failure: FailureCauses): unknown =>
 		listFaultSections({
 			plan: leaderless.plan,

@@ -56,7 +56,7 @@ test("every action is a valid command or a prefix of one", () => {
 });
 
 test("the menus cover every command verb and link property", () => {
-	// The Overview offers skip, and the Clock tool drift.
+	// The summary offers skip, and the Clock tool drift.
 	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(
 		new Set(commandVerbs.filter((verb) => !["hold", "skip", "drift"].includes(verb))),
 	);

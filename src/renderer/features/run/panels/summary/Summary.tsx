@@ -1,4 +1,4 @@
-/** The short form of the Overview: the active faults, the work so far, what has gone wrong, and what is planned. */
+/** The side column's summary: the active faults, the work so far, what has gone wrong, and what is planned. */
 import { History } from "lucide-react";
 import type { ReactElement } from "react";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
