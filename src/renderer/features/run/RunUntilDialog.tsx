@@ -14,7 +14,7 @@ export function RunUntilDialog(): ReactElement {
 		<PromptDialog
 			title={strings.transport.runUntil}
 			submitLabel={strings.transport.run}
-			label={strings.transport.untilTime}
+			label={strings.transport.runUntil}
 			hint={strings.transport.untilTimeHint}
 			initial={isEndless(run.plan) ? formatDurationUs(horizonUs(run.state)) : "6s"}
 			isValid={(text) => (tryParseDurationUs(text) ?? -1) >= 0}

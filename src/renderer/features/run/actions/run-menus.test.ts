@@ -63,9 +63,9 @@ test("the Menu leads to the experiments, the run's own actions, the appearance a
 	expect(paths(menuIn("mainMenu", scenario, "working"))).toContain("Free play");
 });
 
-test("a comparison's Menu offers the export, and nothing that needs the side column", () => {
+test("a comparison's Menu offers nothing that needs the side column", () => {
 	const offered = paths(menuIn("mainMenu", freePlay, "comparing"));
-	expect(offered).toContain("This run › Export…");
+	expect(offered).toContain("Sweep…");
 	expect(offered.filter((path) => ["What if?", "About this lab"].includes(path))).toEqual([]);
 });
 

@@ -53,14 +53,12 @@ export function mainMenu(app: AppController, run: RunController): MenuSections {
 }
 
 function thisRunEntries(app: AppController, run: RunController): readonly MenuEntry[] {
-	const { run: view, mode } = run.state;
+	const { run: view } = run.state;
 	// The editor would close a lesson or the marking.
 	const canEdit = app.state.lesson === null && app.state.page !== "marking";
 	const copySeed = (): void => void app.messages.copy(String(view.seed), { confirmation: strings.run.seedCopied });
 	return [
 		...actionEntry(app, "save", strings.sessionFile.save),
-		// The top bar of a comparison has no room for the button.
-		...when(mode === "comparing", ...actionEntry(app, "export", strings.export.button)),
 		...when(canEdit, { label: strings.editor.keepScenario, onSelect: () => void app.editors.keepScenario(view) }),
 		{ label: strings.run.changeSeed, onSelect: () => void offerNextSeed(app, run) },
 		{ label: strings.run.copySeed(view.seed), onSelect: copySeed },

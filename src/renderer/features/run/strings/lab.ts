@@ -124,7 +124,6 @@ export const labStrings = {
 			drop: "a message is lost",
 			leader: "a leader is elected",
 		},
-		untilTime: "Run until",
 		untilTimeHint: "Time with its unit: 6s, 250ms, 2min",
 	},
 	palette: {
