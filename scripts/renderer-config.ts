@@ -1,6 +1,8 @@
 /** Vite's configuration of the page, for the build and for `npm run dev`. */
+import { resolve } from "node:path";
 import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
+import { rootDirectory } from "./build-state.mjs";
 import { pageParsers } from "./lazy-parsers.ts";
 import { manual } from "./manual.ts";
 import { browserCheck, buildTarget, oldestVersions } from "./supported-browsers.ts";
@@ -43,10 +45,18 @@ const checkBrowser: Plugin = {
 	transformIndexHtml: () => [{ tag: "script", attrs: { src: "./check-browser.js" }, injectTo: "body" }],
 };
 
-export const rendererConfig = {
-	plugins: [react(), contentSecurity(), checkBrowser, pageParsers(), manual()],
+/** Compiles JSX for src/renderer/jsx-runtime.ts. It needs the aliases of `rendererConfig`. */
+export const reactPlugin = (): Plugin[] => react({ jsxImportSource: "quorate-jsx" });
+
+const alias = [
+	{ find: /^quorate-jsx(\/.*)?$/, replacement: resolve(rootDirectory, "src/renderer/jsx-runtime.ts") },
 	// msgpackr's default build may use `new Function`, which the policy forbids.
-	resolve: { alias: { "msgpackr/pack": "msgpackr/index-no-eval", "msgpackr/unpack": "msgpackr/index-no-eval" } },
+	{ find: /^msgpackr\/(un)?pack$/, replacement: "msgpackr/index-no-eval" },
+];
+
+export const rendererConfig = {
+	plugins: [reactPlugin(), contentSecurity(), checkBrowser, pageParsers(), manual()],
+	resolve: { alias },
 	build: {
 		// electron-vite accepts only Chrome here. The other browsers lack none of its syntax.
 		target: `chrome${oldestVersions.chrome}`,

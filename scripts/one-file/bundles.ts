@@ -2,13 +2,12 @@
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { basename, join } from "node:path";
-import react from "@vitejs/plugin-react";
 import { build, defaultClientConditions, normalizePath, type Plugin, type PluginOption, type Rolldown } from "vite";
 import { deferredPrefix, programRoot } from "../../src/main/one-file/page-protocol.ts";
 import { rootDirectory } from "../build-state.mjs";
 import { keepConstants } from "../bundle.ts";
 import { pageParsers } from "../lazy-parsers.ts";
-import { rendererConfig } from "../renderer-config.ts";
+import { reactPlugin, rendererConfig } from "../renderer-config.ts";
 import { buildTarget } from "../supported-browsers.ts";
 import type { LicenseEntry } from "../third-party-notices.mjs";
 
@@ -124,7 +123,7 @@ async function bundle(entry: string, options: Rolldown.OutputOptions, plugins: P
 
 export const bundleLoader = (): Promise<Bundle> =>
 	bundle("src/main/one-file/loader.ts", { format: "es" }, [fixModuleLocation]);
-export const bundleWindow = (): Promise<Bundle> => bundle("src/renderer/main.tsx", windowChunks, [react()]);
+export const bundleWindow = (): Promise<Bundle> => bundle("src/renderer/main.tsx", windowChunks, [reactPlugin()]);
 /** A classic script, because a page from a file cannot start a module as a worker. */
 export const bundleWorker = (): Promise<Bundle> =>
 	bundle("src/main/one-file/worker.ts", { format: "iife" }, [fixModuleLocation, replaceNode()]);

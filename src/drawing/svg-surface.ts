@@ -3,6 +3,7 @@
 import { required } from "../shared/errors.ts";
 import type { Area, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "./surface.ts";
 import { type Attributes, element, escapeXml, svgNumber, svgText } from "./svg.ts";
+import { withoutOverrides } from "./text/direction.ts";
 import { estimateWidth, type Font, fonts } from "./text/fonts.ts";
 
 const numberAt = (stroke: Stroke, index: number): number => required(stroke[index], "a coordinate");
@@ -119,7 +120,8 @@ export class SvgSurface implements Surface {
 
 	withTitle(title: string, draw: () => void): void {
 		const inner = this.#capture(draw);
-		if (inner !== "") this.#parts.push(element("g", {}, element("title", {}, escapeXml(title)), inner));
+		if (inner !== "")
+			this.#parts.push(element("g", {}, element("title", {}, escapeXml(withoutOverrides(title))), inner));
 	}
 
 	/** Returns the markup of `draw` instead of appending it. */

@@ -54,11 +54,10 @@ export interface SvgTextOptions {
 
 export function svgText(text: string, { x, y, size, fill, weight, anchor, isMono }: SvgTextOptions): string {
 	const family = isMono === true ? fonts.mono.family : undefined;
-	return element(
-		"text",
-		{ x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family },
-		escapeXml(withoutOverrides(text)),
-	);
+	// Without this, the columns of a terminal's table would collapse.
+	const space = isMono === true && /^ | {2}/.test(text) ? "preserve" : undefined;
+	const font = { "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family };
+	return element("text", { x, y, ...font, "xml:space": space }, escapeXml(withoutOverrides(text)));
 }
 
 /** Path data of a polyline. */
@@ -99,8 +98,8 @@ export function svgDocument(
 			"aria-labelledby": `${titleId} ${descriptionId}`,
 			"font-family": fonts.print.family,
 		},
-		element("title", { id: titleId }, escapeXml(title)),
-		element("desc", { id: descriptionId }, escapeXml(description)),
+		element("title", { id: titleId }, escapeXml(withoutOverrides(title))),
+		element("desc", { id: descriptionId }, escapeXml(withoutOverrides(description))),
 		element("rect", { width: widthPx, height: heightPx, fill: background }),
 		content,
 	);

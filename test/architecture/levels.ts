@@ -74,7 +74,7 @@ const mainLevels: Levels = [
 
 /** A feature has up to three parts: its strings, its `state`, which renders nothing, and its components. */
 const rendererLevels: Levels = [
-	["maths", "strings", "style"],
+	["jsx-runtime.ts", "maths", "strings", "style"],
 	["features/*/strings", "features/*/strings.ts"],
 	["strings.ts"],
 	["connection"],

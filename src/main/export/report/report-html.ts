@@ -1,5 +1,6 @@
 /** HTML building blocks of the report. Text from files is escaped as it is inserted. */
 import { escapeXml } from "../../../drawing/svg.ts";
+import { withoutOverrides } from "../../../drawing/text/direction.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { closeBidiControls } from "../well-formed.ts";
 
@@ -10,8 +11,8 @@ export function htmlElement(name: string, content: string, className = ""): stri
 	return `<${name}${className === "" ? "" : ` class="${className}"`}>${content}</${name}>`;
 }
 
-/** Escapes text and closes its bidirectional controls, so that they cannot affect the text after it. */
-export const text = (value: string): string => escapeXml(closeBidiControls(value));
+/** Escapes text, drops its overrides and closes its isolates, so that no name can reverse the words after it. */
+export const text = (value: string): string => escapeXml(closeBidiControls(withoutOverrides(value)));
 export const timeCell = (us: number): string => `<td class="instant mono">${formatAccountTime(us)}</td>`;
 
 export function section(title: string, ...content: readonly string[]): string {
