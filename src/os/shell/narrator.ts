@@ -4,7 +4,7 @@ import type { CommandOwner } from "../../shared/command/command-owners.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Narrator, Telling } from "../../shared/narration/narration.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
-import { quoted } from "../../shared/narration/turning-point-text.ts";
+import { quoted, quotedAnswer } from "../../shared/narration/turning-point-text.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { ExperienceNarration } from "./account/experience.ts";
@@ -13,9 +13,6 @@ import { narrateTasks } from "./account/task-narration.ts";
 import { lineTyped } from "./fact-names.ts";
 
 const answerCharsMax = 200;
-
-/** Only the first line is quoted, so one that ends with a colon is joined with the line that it introduces. */
-const joinHeadings = (answer: string): string => answer.replaceAll(/:\n */g, ": ");
 
 interface Ending extends Required<Pick<Telling, "topic" | "tone" | "importance" | "label">> {
 	readonly verb: string;
@@ -97,7 +94,7 @@ export const shellNarrator: Narrator = {
 			run.tell({
 				...ending,
 				text: `${isResult ? `process ${fact.pid}, ${command},` : `${command} on ${name}`} ${verb}`,
-				detail: output === "" ? duration : `${duration}: ${quoted(joinHeadings(output), answerCharsMax)}`,
+				detail: output === "" ? duration : `${duration}: ${quotedAnswer(output, answerCharsMax)}`,
 				label: `${quoted(line, 26)} ${label}`,
 				owner: isResult ? run.ownerOfAsk(node, line) : (owners.get(id) ?? null),
 			});

@@ -14,7 +14,7 @@ import type { FaultOrigin } from "../health/fault-periods.ts";
 import type { Narration, Telling } from "../narration/narration.ts";
 import { RecentMap } from "../narration/recent-map.ts";
 import { who } from "../narration/turning-point.ts";
-import { quoted } from "../narration/turning-point-text.ts";
+import { quoted, quotedAnswer } from "../narration/turning-point-text.ts";
 import { labVisitorRate, rateOfRequest, visitorRateText } from "../plan/visitor-rate.ts";
 import { pluralise } from "../plural.ts";
 import { commandCharsMax } from "../text/scanner.ts";
@@ -183,7 +183,7 @@ export class CommandNarration {
 			this.#run.tell({
 				topic: "answers",
 				tone: "progress",
-				text: `${name} answered ${ask.line} with ${quoted(bodyText(event), 140)}`,
+				text: `${name} answered ${ask.line} with ${quotedAnswer(bodyText(event), 140)}`,
 				label: `answer to ${ask.line}`,
 				owner: ask.owner,
 			});

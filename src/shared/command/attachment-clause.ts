@@ -8,6 +8,7 @@
 import { QuorateError } from "../errors.ts";
 import { type Attachments, requireAttachment } from "../plan/attachments.ts";
 import type { ScheduledCommand } from "../plan/plan.ts";
+import { noPythonMark } from "../shell/no-python-mark.ts";
 import type { Cursor } from "../text/scanner.ts";
 
 /** Has at most one of them. */
@@ -40,9 +41,20 @@ export function peekAttachmentClause(cursor: Cursor): AttachmentClause | undefin
 /** @param line canonical, with or without a time */
 export const attachmentIdOf = (line: string): string | undefined => idClausePattern.exec(line)?.[1];
 
-/** A canonical line as users see it. A time may precede it, and the reason for its refusal may follow. */
-export const withoutAttachmentId = (text: string): string =>
-	text.includes(" with sha256:") ? text.replace(quotedTextPattern, "$1") : text;
+/** The end of a quoted request that has the mark. */
+const markedEnd = JSON.stringify(noPythonMark).slice(1);
+
+const withoutMark = (request: string): string =>
+	request.endsWith(markedEnd) ? `${request.slice(0, -markedEnd.length)}"` : request;
+
+/**
+ * A canonical line as users see it, without the hash and without a host's `noPythonMark`. A time may precede it, and
+ * the reason for its refusal may follow.
+ */
+export function withoutAttachmentId(text: string): string {
+	if (!text.includes(" with sha256:") && !text.includes(markedEnd)) return text;
+	return text.replace(quotedTextPattern, (_, request: string) => withoutMark(request));
+}
 
 /**
  * The attachments that canonical commands name.

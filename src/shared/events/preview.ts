@@ -1,5 +1,6 @@
 /** One-line, length-bounded previews of plain data, for display only. Pure. */
 import { decode, type PlainValue } from "../codec.ts";
+import { withoutNoPythonMark } from "../shell/no-python-mark.ts";
 
 interface Style {
 	readonly depthMax: number;
@@ -14,9 +15,9 @@ export function oneLine(text: string, charsMax: number): string {
 	return flat.length <= charsMax ? flat : `${flat.slice(0, charsMax - 1)}…`;
 }
 
-/** Like `oneLine`, but with an ellipsis in place of all lines after the first. */
+/** Like `oneLine`, but with an ellipsis in place of all lines after the first. A host's `noPythonMark` is no line. */
 export function firstLine(text: string, charsMax: number): string {
-	const [first = "", ...others] = text.trim().split("\n", 2);
+	const [first = "", ...others] = withoutNoPythonMark(text).trim().split("\n", 2);
 	return oneLine(others.length > 0 ? `${first} …` : first, charsMax);
 }
 

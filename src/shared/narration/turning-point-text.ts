@@ -2,6 +2,7 @@
 
 import { joinWithAnd } from "../command/wording.ts";
 import { firstLine, oneLine } from "../events/preview.ts";
+import { screenText } from "../text/screen-text.ts";
 import { formatThousands } from "../units.ts";
 import type { TurningPoint } from "./turning-point.ts";
 
@@ -22,6 +23,25 @@ export function listText(names: readonly string[], pluralNoun = "nodes"): string
 	let count = 1;
 	while (count < names.length - 2 && fits(count + 1, abridgedListCharsMax)) count++;
 	return `${shown.slice(0, count).join(", ")} and ${formatThousands(names.length - count)} more ${pluralNoun}`;
+}
+
+const lineSeparator = " / ";
+
+/**
+ * All lines of an answer on one line, in quotation marks. One that is too long keeps its beginning and its last line,
+ * where a program prints its result or its error, and is followed by the number of its lines.
+ */
+export function quotedAnswer(answer: string, charsMax: number): string {
+	const lines = screenText(answer)
+		.split("\n")
+		.map((line) => line.trim())
+		.filter((line) => line !== "");
+	// A line that ends with a colon introduces the next.
+	const whole = lines.join(lineSeparator).replaceAll(`:${lineSeparator}`, ": ");
+	if (whole.length <= charsMax || lines.length === 1) return `“${oneLine(whole, charsMax)}”`;
+	const last = oneLine(lines.at(-1) ?? "", Math.floor(charsMax / 2));
+	const beginning = oneLine(whole, charsMax - last.length - lineSeparator.length);
+	return `“${beginning}${lineSeparator}${last}” (${formatThousands(lines.length)} lines)`;
 }
 
 /** The first line of a text from a user or a program, in quotation marks. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { noPythonMark, pythonUseOf } from "./python-use.ts";
+import { noPythonMark } from "./no-python-mark.ts";
+import { pythonUseOf } from "./python-use.ts";
 
 test.each([
 	"python a.py",

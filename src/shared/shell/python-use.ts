@@ -1,15 +1,7 @@
 /** Tells from a text of the Unix shell whether it starts a Python program, for hosts that have no Python. Pure. */
+import { noPythonMark } from "./no-python-mark.ts";
 import { parseShell } from "./parse.ts";
 import { commandsOf, literalOf } from "./tree.ts";
-
-/**
- * A host without Python appends this comment to a text that may start a program, and the shell then refuses to start
- * one. Since the request carries it, the run is the same on every host.
- */
-export const noPythonMark = "\n# without Python";
-
-export const withoutNoPythonMark = (text: string): string =>
-	text.endsWith(noPythonMark) ? text.slice(0, -noPythonMark.length) : text;
 
 /** `possible`: it depends on the contents of a script, or on a variable. */
 export type PythonUse = "none" | "possible" | "certain";
