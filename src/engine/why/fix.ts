@@ -86,6 +86,9 @@ function overridesOf(edits: readonly SettingEdit[], { nodes }: Plan): readonly P
 	return entries.filter(({ config }) => Object.keys(config).length > 0);
 }
 
+/** Whether `withFixVariant` has added the variant to the lab. */
+export const isAddedVariant = (id: string): boolean => /^fix-\d+$/.test(id);
+
 /** The lab's text with one more variant, which is the saved run's with the edits. */
 function withFixVariant(
 	{ plan, labText }: Lab,

@@ -6,11 +6,14 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import { scenarioLine } from "../../shared/command/command-grammar.ts";
 import { ownerOf } from "../../shared/command/command-owners.ts";
 import { withDisplayWords } from "../../shared/command/command-verbs.ts";
+import { withoutOffSpares } from "../../shared/command/off-spares.ts";
 import { endlessUs, timeScaleUs } from "../../shared/plan/free-play.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
+import { isSpare } from "../../shared/plan/spares.ts";
 import type { ServiceTables } from "../context.ts";
 import { isTyped, splitSharedRestarts, wholeStory } from "../faults/omitted-faults.ts";
 import {
+	findSwitchOns,
 	firedCommandsOf,
 	isHarmless,
 	omissibleFaults,
@@ -149,8 +152,12 @@ export function suspectsOf(services: ServiceTables, saved: SavedRun, whole = who
 	const isSavedStory = whole.every(({ source }) => source === undefined);
 	const faults = omissibleFaults(story, plan, services.registry).filter((fault) => !isHarmless(fault, plan));
 	const hasHappened = ({ atUs }: ScheduledCommand): boolean => atUs < saved.untilUs;
-	const lineOf = ({ atUs, line }: ScheduledCommand): string =>
-		scenarioLine({ atUs, line: withDisplayWords(line, plan) });
+	const switchOns = [...findSwitchOns(story, plan)];
+	const lineOf = ({ atUs, line }: ScheduledCommand): string => {
+		const isOff = (node: number): boolean =>
+			isSpare(node, plan) && !switchOns.some(([command, spares]) => command.atUs <= atUs && spares.includes(node));
+		return scenarioLine({ atUs, line: withDisplayWords(withoutOffSpares(line, plan, isOff), plan) });
+	};
 	const all = faults
 		.filter(({ command }) => hasHappened(command))
 		.map((commands): Suspect => {

@@ -1,27 +1,22 @@
 /** "What I did": the student's settings and commands, in a few lines. The folded sections list them all. */
 
 import { readableLine } from "../../../application/batch/cause-text.ts";
-import { recoverOverrides } from "../../../engine/run/recover-overrides.ts";
-import { serviceTables } from "../../../os/registry.ts";
 import { commandClause } from "../../../shared/command/command-sentence.ts";
 import { nodeName } from "../../../shared/command/command-targets.ts";
 import { parseLoggedCommand } from "../../../shared/command/logged-command.ts";
-import { joinWithAnd } from "../../../shared/command/wording.ts";
 import { nullOnError } from "../../../shared/errors.ts";
-import { oneLine } from "../../../shared/events/preview.ts";
 import { listText, quoted } from "../../../shared/narration/turning-point-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
-import type { ExportSource } from "../source.ts";
 import type { ReportData } from "./report-data.ts";
 import type { GivenCommands } from "./report-history.ts";
 import { htmlElement, section, text } from "./report-html.ts";
+import { settingsSentences } from "./report-settings.ts";
 
 const clauseCharsMax = 140;
 /** A list of commands ends with the one that reaches this length. */
 const listChars = { full: 170, brief: 50 };
-const settingsCharsMax = 200;
 
 /** "web-1 crashes", or else the line in quotation marks. */
 export function commandWords(line: string, plan: Plan, switchedOn: readonly number[] = []): string {
@@ -46,15 +41,8 @@ function commandList({ first, count }: GivenCommands, plan: Plan, charsWanted: n
 	return [...items, ...rest].join(" ");
 }
 
-function settingsSentence({ plan, labText }: ExportSource): string {
-	// The lab does not compile if the file is forged, or from another Quorate version.
-	const overrides = labText === undefined ? null : nullOnError(() => recoverOverrides(serviceTables, plan, labText));
-	const settings = Object.entries(overrides?.parameters ?? {}).map(([name, value]) => `${name} = ${value}`);
-	return settings.length === 0 ? "" : `I ran the lab with ${oneLine(joinWithAnd(settings), settingsCharsMax)}.`;
-}
-
 export function actionsSection({ source, branch, history, filter, atUs }: ReportData): string {
-	const { plan } = source;
+	const { plan, labText } = source;
 	const [scenario, user] = [history.givenBy("scenario"), history.givenBy("user")];
 	const programs = (plan.programs ?? []).map(({ entry }) => entry);
 	const scenarioChars = user.count === 0 ? listChars.full : listChars.brief;
@@ -62,7 +50,7 @@ export function actionsSection({ source, branch, history, filter, atUs }: Report
 	const hasScenario = scenario.count + scenario.typedCount > 0;
 	const commandNoun = user.typedCount > 0 ? "other command" : "command";
 	const sentences = [
-		text(settingsSentence(source)),
+		labText !== undefined && text(nullOnError(() => settingsSentences({ plan, labText })) ?? ""),
 		programs.length > 0 && text(`I ran ${listText(programs, "programs")}.`),
 		hasScenario && `I played the lab's scenario. ${commandList(scenario, plan, scenarioChars)}`.trimEnd(),
 		branch.parent >= 0 && `This is a branch that I started at ${formatAccountTime(branch.forkUs)}.`,

@@ -15,7 +15,7 @@ import {
 import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { parseScheduled } from "../../../shared/command/command-grammar.ts";
 import { nullOnError } from "../../../shared/errors.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
+import type { Plan, ScheduledCommand } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { commandWords } from "./report-actions.ts";
@@ -28,11 +28,13 @@ const repairsShownMax = 2;
 const fixCharsMax = 190;
 
 function faultClause(fault: ExplainedFault, failedUs: number, plan: Plan): string {
-	const effects = effectsOf(fault);
-	const command = effects.length === 1 ? effects[0] : fault.command;
-	if (!command) return fault.line;
+	// Unlike its command, a fault's line leaves out the spares that were off.
+	const { line } = (fault.firings?.length === 1 ? fault.firings[0] : undefined) ?? fault;
+	const parse = (text: string): ScheduledCommand | null => nullOnError(() => parseScheduled(text, plan));
+	const command = fault.command && (parse(line) ?? fault.command);
+	if (command === null) return fault.line;
 	// A run without the fault lacks its repairs too, and a restart can be what does the harm.
-	const repairs = fault.repairs.flatMap((line) => nullOnError(() => parseScheduled(line, plan)) ?? []);
+	const repairs = fault.repairs.flatMap((repair) => parse(repair) ?? []);
 	const clauses = [command, ...repairs.filter(({ atUs }) => atUs <= failedUs).slice(0, repairsShownMax)].map(
 		({ atUs, line }) => `at ${formatAccountTime(atUs)}, ${commandWords(line, plan)}`,
 	);

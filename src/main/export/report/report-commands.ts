@@ -62,7 +62,13 @@ export function historySection(data: ReportData): string {
 	return section(
 		"Commands and faults",
 		leadParagraph(data),
-		table(head, rows, "There were no commands and no faults."),
+		table(
+			head,
+			rows,
+			data.transcript.entries.length > 0
+				? "There were no other commands, and no faults."
+				: "There were no commands and no faults.",
+		),
 		omissionNote,
 	);
 }

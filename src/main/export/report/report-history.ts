@@ -1,6 +1,6 @@
 /**
  * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a
- * limit are only counted.
+ * limit are only counted. The lines for the terminal of one computer are left to the transcript.
  */
 import { withoutAttachmentId } from "../../../shared/command/attachment-clause.ts";
 import { type CommandOwner, CommandOwnerFold, ownerOf } from "../../../shared/command/command-owners.ts";
@@ -9,11 +9,13 @@ import { countedEvents, faultEvents } from "../../../shared/command/fault-events
 import { FaultSettings } from "../../../shared/command/fault-settings.ts";
 import { isFromHiddenFault } from "../../../shared/command/hidden-fault.ts";
 import { type LoggedCommand, loggedCommandOf, parseLoggedCommand } from "../../../shared/command/logged-command.ts";
+import { withoutOffSpares } from "../../../shared/command/off-spares.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../../shared/events/event-schema.ts";
 import { decodeOrNull, oneLine } from "../../../shared/events/preview.ts";
 import { runsUnixShell } from "../../../shared/plan/node-noun.ts";
 import type { Plan, ScheduledCommand } from "../../../shared/plan/plan.ts";
+import { sparesOf } from "../../../shared/plan/spares.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { eventText, unchangedEventText } from "../../../shared/projection/event-text.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";
@@ -39,7 +41,7 @@ interface GivenCommand extends ScheduledCommand {
 export interface GivenCommands {
 	readonly first: readonly GivenCommand[];
 	readonly count: number;
-	/** The lines for the terminal of one computer. The others leave them out, because the transcript has them. */
+	/** The lines for the terminal of one computer, which the other fields leave out. */
 	readonly typedCount: number;
 }
 
@@ -56,6 +58,7 @@ export class RunHistory {
 	readonly #owners: CommandOwnerFold;
 	readonly #settings: FaultSettings;
 	readonly #marks: ControlMarkFold;
+	readonly #offSpares: Set<number>;
 	readonly #entries: OpenEntry[] = [];
 	readonly #countsByKind = new Map<string, number>();
 	#currentEntry: OpenEntry | null = null;
@@ -72,6 +75,7 @@ export class RunHistory {
 		this.#owners = new CommandOwnerFold(plan);
 		this.#settings = new FaultSettings(plan);
 		this.#marks = new ControlMarkFold(plan);
+		this.#offSpares = new Set(sparesOf(plan));
 	}
 
 	/** Decodes only control events; others are skipped by their record header. */
@@ -108,11 +112,13 @@ export class RunHistory {
 
 	#addCommand(event: IndexedEvent, isRejected: boolean): void {
 		const body = decodeOrNull(event.body);
-		const line = typeof body === "string" ? oneLine(withoutAttachmentId(body), lineCharsMax) : "";
 		const command = loggedCommandOf(event);
+		const effective = withoutOffSpares(command.line, this.#plan, (node) => this.#offSpares.has(node));
+		const line = oneLine(withoutAttachmentId(isRejected && typeof body === "string" ? body : effective), lineCharsMax);
 		const origin = this.#owners.takeLabel(command);
 		if (command.origin !== "rule") this.#currentGiven = null;
-		if (!isRejected) this.#addGiven(command);
+		if (!isRejected) this.#addGiven(command, effective);
+		if (!isRejected && this.#isTyped(command.line)) return;
 		// The event after a rejected command gives the reason.
 		this.#addEntry({
 			atUs: event.atUs,
@@ -124,6 +130,8 @@ export class RunHistory {
 
 	#addEffect(event: IndexedEvent): void {
 		const { kind, atUs } = event;
+		if (kind === "asked" && runsUnixShell(this.#plan.nodes[event.node] ?? {})) return;
+		if (kind === "nodeSwitchedOn") this.#offSpares.delete(event.node);
 		if (kind === "nodeSwitchedOn" && this.#currentGiven?.atUs === atUs) this.#currentGiven.switchedOn.push(event.node);
 		const isChange = this.#settings.apply(event);
 		const isFault = this.#marks.take(event) === "fault" && faultEvents.get(kind)?.role === "fault";
@@ -134,14 +142,14 @@ export class RunHistory {
 		else if (this.#currentEntry.sentences.length < sentencesMax) this.#currentEntry.sentences.push(sentence);
 	}
 
-	#addGiven(command: LoggedCommand): void {
+	#addGiven(command: LoggedCommand, effectiveLine: string): void {
 		const owner = ownerOf(command, this.#plan);
 		if (owner === null || (owner === "scenario" && isFromHiddenFault(command, this.#plan))) return;
 		const given = this.#given[owner];
 		if (this.#isTyped(command.line)) return void given.typedCount++;
 		given.count++;
 		if (given.first.length >= givenCommandsMax) return;
-		this.#currentGiven = { atUs: command.atUs, line: command.line, switchedOn: [] };
+		this.#currentGiven = { atUs: command.atUs, line: effectiveLine, switchedOn: [] };
 		given.first.push(this.#currentGiven);
 	}
 

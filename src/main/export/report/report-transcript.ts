@@ -5,6 +5,7 @@ import { type FactValue, isMalformedFact } from "../../../shared/fact.ts";
 import { isOneComputer } from "../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { withoutNoPythonMark } from "../../../shared/shell/no-python-mark.ts";
 import { screenText } from "../../../shared/text/screen-text.ts";
 import { formatAccountDuration } from "../../../shared/time-text.ts";
 import { idOf, kindOf } from "../../session-store/log-location.ts";
@@ -32,6 +33,8 @@ export class Transcript {
 	readonly entries: Entry[] = [];
 	/** The number of answers beyond the limit. */
 	omittedCount = 0;
+	/** The lines that the shell refused without asking the cluster, which are left out. */
+	mistypedCount = 0;
 	readonly #nameIndex: number;
 	readonly #fromUs: number;
 	/** By node and key. */
@@ -56,8 +59,10 @@ export class Transcript {
 		const { node, atUs, line } = latest;
 		const id = `${node} ${line.key}`;
 		const known = this.#unanswered.get(id);
+		const isMistyped = line.state === "refused" && line.tookUs === 0 && line.isResult !== true;
+		if (isMistyped && atUs >= this.#fromUs) this.mistypedCount++;
 		if (known === undefined && this.entries.length === rowsMax) {
-			if (line.answer !== null) this.omittedCount++;
+			if (line.answer !== null && !isMistyped) this.omittedCount++;
 			return;
 		}
 		const entry = known ?? latest;
@@ -66,7 +71,8 @@ export class Transcript {
 		if (line.answer === null) return void this.#unanswered.set(id, entry);
 		this.#unanswered.delete(id);
 		// The output of the program that has read a line already shows it.
-		if (atUs < this.#fromUs || line.state === "input") this.entries.splice(this.entries.indexOf(entry), 1);
+		if (atUs < this.#fromUs || line.state === "input" || isMistyped)
+			this.entries.splice(this.entries.indexOf(entry), 1);
 	}
 
 	#onCrash(node: number): void {
@@ -93,7 +99,7 @@ function waitText({ line: { answer, state, tookUs }, isLost }: Entry): string {
 function terminalCell({ line, printed, answer: finalAnswer, ok, state, status, isResult }: Line): string {
 	const answer = screenText(finalAnswer ?? printed ?? "");
 	const hasFailed = state === undefined ? !ok : state === "ioError";
-	const typed = isResult ? [] : [htmlElement("b", `$ ${linesHtml(line)}`)];
+	const typed = isResult ? [] : [htmlElement("b", `$ ${linesHtml(withoutNoPythonMark(line))}`)];
 	const output = answer === "" ? [] : [htmlElement("samp", linesHtml(answer), hasFailed ? "bad" : "")];
 	const ending =
 		status === undefined || isResult ? [] : [htmlElement("samp", `The program ended with status ${status}.`, "bad")];
@@ -101,7 +107,7 @@ function terminalCell({ line, printed, answer: finalAnswer, ok, state, status, i
 }
 
 /** Empty if nothing was typed. It is open, and so printed, where the terminal is the lab's subject. */
-export function transcriptSection({ entries, omittedCount }: Transcript, plan: Plan): string {
+export function transcriptSection({ entries, omittedCount, mistypedCount }: Transcript, plan: Plan): string {
 	if (entries.length === 0) return "";
 	const hasSeveral = entries.some(({ node }) => node !== entries[0]?.node);
 	const rows = entries.map((entry) => {
@@ -115,7 +121,13 @@ export function transcriptSection({ entries, omittedCount }: Transcript, plan: P
 		{ name: "Terminal" },
 		{ name: "Waited", isNumber: true },
 	];
-	const omission = `${pluralise(omittedCount, "more line is", "more lines are")} in the session.`;
-	const content = [table(columns, rows, ""), omittedCount === 0 ? "" : htmlElement("p", omission, "shows")];
+	const omissions = [
+		mistypedCount > 0 && `${pluralise(mistypedCount, "mistyped line is", "mistyped lines are")} left out.`,
+		omittedCount > 0 && `${pluralise(omittedCount, "more line is", "more lines are")} in the session.`,
+	].filter(Boolean);
+	const content = [
+		table(columns, rows, ""),
+		omissions.length === 0 ? "" : htmlElement("p", omissions.join(" "), "shows"),
+	];
 	return folded("What was typed and answered", content, { isOpen: isOneComputer(plan) });
 }
