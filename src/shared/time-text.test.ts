@@ -15,6 +15,7 @@ import {
 	formatStopwatch,
 	formatTimeAmong,
 	formatTimestamp,
+	tryParseRunTimeUs,
 } from "./time-text.ts";
 
 const day = 86_400_000_000;
@@ -155,4 +156,13 @@ test.each([
 	[49 * 3_600_000_000, "2 d 01:00:00.0", "2 d 01:00:00.000"],
 ])("the run's clock shows %i µs as %s, or as %s", (atUs, tenths, milliseconds) => {
 	expect([formatRunClock(atUs, 1), formatRunClock(atUs, 3)]).toEqual([tenths, milliseconds]);
+});
+
+test("a time can be typed as the clock shows it, with a unit, or in seconds", () => {
+	for (const us of [0, 10_000_000, 83_456_000, 3_600_000_000, 104 * day + 728_000_000])
+		expect(tryParseRunTimeUs(formatStopwatch(us).main)).toBe(us);
+	const typed = ["0:10", " 0:32.4 ", "0:01,5", "90:00", "250 ms", "2min", "1.5"];
+	expect(typed.map(tryParseRunTimeUs)).toEqual([10e6, 32.4e6, 1.5e6, 5_400e6, 250_000, 120e6, 1.5e6]);
+	const invalid = ["", "0:60", "0:1", ":10", "-0:10", "-1", "1:2:3:4", "soon", `${"9".repeat(20)}:00`];
+	expect(invalid.filter((text) => tryParseRunTimeUs(text) !== undefined)).toEqual([]);
 });

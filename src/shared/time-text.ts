@@ -2,7 +2,7 @@
  * Every format of a time or a duration that people read. `formatDurationUs` in units.ts writes the form that Quorate
  * parses. A format that is marked as frozen is part of events, and so of digests. Pure.
  */
-import { formatDurationUs, formatThousands, usPerSecond } from "./units.ts";
+import { formatDurationUs, formatThousands, tryParseDurationUs, usPerSecond } from "./units.ts";
 
 const usPerMs = 1_000;
 const usPerMinute = 60 * usPerSecond;
@@ -239,6 +239,18 @@ export function formatRunClock(atUs: number, decimals: 1 | 3): string {
 	const tenthUs = usPerSecond / 10;
 	const { main } = formatStopwatch(decimals === 1 ? Math.round(atUs / tenthUs) * tenthUs : atUs);
 	return main.slice(main.startsWith("0") ? 1 : 0, main.length - 3 + decimals);
+}
+
+const stopwatchPattern = /^(?:(\d+) ?d )?(?:(\d+):)?(\d+):([0-5]\d(?:[.,]\d+)?)$/;
+
+/** A time of the run as a user types it: with a unit, in seconds, or as the clock shows it. Undefined for other text. */
+export function tryParseRunTimeUs(text: string): number | undefined {
+	const typed = text.trim();
+	const [, days = 0, hours = 0, minutes = 0, seconds] = stopwatchPattern.exec(typed) ?? [];
+	const restUs = tryParseDurationUs(typed) ?? tryParseDurationUs(`${seconds?.replace(",", ".") ?? typed} s`);
+	if (restUs === undefined || restUs < 0) return undefined;
+	const us = Number(days) * usPerDay + Number(hours) * usPerHour + Number(minutes) * usPerMinute + restUs;
+	return Number.isSafeInteger(us) ? us : undefined;
 }
 
 /** A wall clock's reading: `12:00:06.012`. Runs begin at noon. */

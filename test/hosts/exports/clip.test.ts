@@ -52,8 +52,9 @@ test("a typed range keeps its times, ends with the run, or says what is wrong", 
 		expect(readRange(typedRangeOf({ fromUs: 0, toUs }), toUs)).toEqual({ fromUs: 0, toUs });
 	const read = (from: string, to: string) => readRange({ from, to }, 20_000_000);
 	expect(read(" 1.5", "1 min")).toEqual({ fromUs: 1_500_000, toUs: 20_000_000 });
+	expect(read("0:10", "0:12.5")).toEqual({ fromUs: 10_000_000, toUs: 12_500_000 });
 	expect([read("", "2"), read("3", "2"), read("25", "30")]).toEqual([
-		{ problem: expect.stringContaining("a number and a unit") },
+		{ problem: expect.stringContaining("Type both times") },
 		{ problem: "The clip must end after it starts." },
 		{ problem: "The run only goes to 20 s." },
 	]);

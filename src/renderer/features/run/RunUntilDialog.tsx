@@ -1,7 +1,8 @@
 /** Asks for the time until which a run plays. */
 import type { ReactElement } from "react";
 import { isEndless } from "../../../shared/plan/free-play.ts";
-import { formatDurationUs, tryParseDurationUs } from "../../../shared/units.ts";
+import { tryParseRunTimeUs } from "../../../shared/time-text.ts";
+import { formatDurationUs } from "../../../shared/units.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { PromptDialog } from "../../parts/PromptDialog.tsx";
 import { strings } from "../../strings.ts";
@@ -17,10 +18,10 @@ export function RunUntilDialog(): ReactElement {
 			label={strings.transport.runUntil}
 			hint={strings.transport.untilTimeHint}
 			initial={isEndless(run.plan) ? formatDurationUs(horizonUs(run.state)) : "6s"}
-			isValid={(text) => (tryParseDurationUs(text) ?? -1) >= 0}
+			isValid={(text) => tryParseRunTimeUs(text) !== undefined}
 			onSubmit={(text) => {
 				app.openDialog(null);
-				const untilUs = tryParseDurationUs(text) ?? 0;
+				const untilUs = tryParseRunTimeUs(text) ?? 0;
 				// A run cannot play up to a time that it has passed.
 				if (untilUs < run.state.run.virtualUs) run.seek(untilUs);
 				else void run.runUntil({ untilUs, waitFor: null });

@@ -41,7 +41,7 @@ export const exportStrings = {
 			making: "Making the clip",
 			cancel: "Cancel",
 			notStarted: "Nothing has happened yet. Play the run first.",
-			notATime: "Type both times as a number and a unit, such as 2.5 s or 300 ms.",
+			notATime: "Type both times like 0:10, 2.5 s or 300 ms.",
 			afterEnd: (end: string) => `The run only goes to ${end}.`,
 			emptyRange: "The clip must end after it starts.",
 			tooManyNotes: (countMax: number) => `A clip can show at most ${countMax} notes. Choose a shorter range.`,

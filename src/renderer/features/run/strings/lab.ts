@@ -124,7 +124,7 @@ export const labStrings = {
 			drop: "a message is lost",
 			leader: "a leader is elected",
 		},
-		untilTimeHint: "Time with its unit: 6s, 250ms, 2min",
+		untilTimeHint: "A time, such as 0:10, 250ms or 2min",
 	},
 	palette: {
 		title: "Command",

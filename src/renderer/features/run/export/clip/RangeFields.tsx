@@ -1,10 +1,10 @@
 /** The controls for the range of a clip: the whole run, its visible part, or from a time or a note to another. */
 import type { ReactElement } from "react";
-import { formatLabDurationText } from "../../../../../shared/time-text.ts";
+import { formatLabDurationText, tryParseRunTimeUs } from "../../../../../shared/time-text.ts";
 import { strings } from "../../../../strings.ts";
 import type { Stop } from "../../state/notes/stops.ts";
 import type { Scope } from "../scope.ts";
-import { readTime, type TypedRange, typedRangeOf } from "./clip-range.ts";
+import { type TypedRange, typedRangeOf } from "./clip-range.ts";
 
 const labels = strings.export;
 
@@ -46,7 +46,7 @@ export function RangeFields({ typed, endUs, visible, stops, onChange }: RangeFie
 						<select
 							className="select"
 							aria-label={labels.clip.noteEnds[end]}
-							value={stops.find(({ atUs }) => atUs === readTime(typed[end]))?.atUs ?? ""}
+							value={stops.find(({ atUs }) => atUs === tryParseRunTimeUs(typed[end]))?.atUs ?? ""}
 							onChange={({ target }) => onChange({ ...typed, [end]: formatLabDurationText(Number(target.value)) })}
 						>
 							<option value="" disabled>

@@ -1,7 +1,5 @@
 /** The range of a clip, as the user types it. Pure. */
-import { withUnitOf } from "../../../../../application/lab-editor/scenario/value-field.ts";
-import { formatLabDurationText } from "../../../../../shared/time-text.ts";
-import { tryParseDurationUs } from "../../../../../shared/units.ts";
+import { formatLabDurationText, tryParseRunTimeUs } from "../../../../../shared/time-text.ts";
 import { exportStrings } from "../../strings/export.ts";
 import type { ClipRange } from "./clip-frames.ts";
 
@@ -16,16 +14,10 @@ export function typedRangeOf({ fromUs, toUs }: ClipRange): TypedRange {
 	return { from: formatLabDurationText(fromUs), to: formatLabDurationText(toUs) };
 }
 
-/** A bare number is in seconds. @returns undefined if the text is not a time */
-export function readTime(text: string): number | undefined {
-	const us = tryParseDurationUs(withUnitOf(text.trim(), "1s"));
-	return us === undefined || us < 0 ? undefined : us;
-}
-
 /** A range that goes beyond the run ends with it. */
 export function readRange({ from, to }: TypedRange, endUs: number): ClipRange | { readonly problem: string } {
 	if (endUs === 0) return { problem: labels.notStarted };
-	const [fromUs, toUs] = [readTime(from), readTime(to)];
+	const [fromUs, toUs] = [tryParseRunTimeUs(from), tryParseRunTimeUs(to)];
 	if (fromUs === undefined || toUs === undefined) return { problem: labels.notATime };
 	if (fromUs >= endUs) return { problem: labels.afterEnd(formatLabDurationText(endUs)) };
 	return fromUs < toUs ? { fromUs, toUs: Math.min(toUs, endUs) } : { problem: labels.emptyRange };
