@@ -40,11 +40,12 @@ const shapes = [
 	{ widthPx: 420, sizePx: 15 },
 ] as const;
 const marginPx = 8;
-const paddingPx = 16;
+export const bubblePaddingPx = 16;
 const cornerPx = 12;
 const borderPx = 2.5;
 const headingPx = 15;
 const headingRowPx = 22;
+const framePx = 2 * bubblePaddingPx + headingRowPx;
 const lineRatio = 1.35;
 const heightRatioMax = 0.6;
 const tailHalfWidthPx = 11;
@@ -55,6 +56,9 @@ const costs = { perShape: 350, perDistancePx: 5, crossing: 500, shortened: 1e6, 
 
 const clamp = (value: number, min: number, max: number): number => Math.min(Math.max(value, min), max);
 const textStyleOf = (sizePx: number) => ({ sizePx, weight: 500 });
+
+export const bubbleHeightPx = (lineCount: number, sizePx: number): number =>
+	framePx + (lineCount - 1) * sizePx * lineRatio + sizePx;
 
 /** Leaves the side of the box that faces the target, and ends at the target's edge. */
 function tailOf(box: Box, target: Box): NonNullable<Bubble["tail"]> {
@@ -105,13 +109,12 @@ export function layOutBubble(surface: Pick<Surface, "widthOf">, input: BubbleInp
 	let best: (Pick<Bubble, "box" | "lines" | "sizePx"> & { readonly cost: number }) | undefined;
 	for (const [rank, { widthPx, sizePx }] of shapes.entries()) {
 		const measure = measureOn(surface, textStyleOf(sizePx));
-		const framePx = 2 * paddingPx + headingRowPx;
 		const linesMax = Math.max(1, Math.floor((canvas.height * heightRatioMax - framePx) / (sizePx * lineRatio)));
-		const roomPx = Math.min(widthPx, canvas.width - 2 * marginPx) - 2 * paddingPx;
+		const roomPx = Math.min(widthPx, canvas.width - 2 * marginPx) - 2 * bubblePaddingPx;
 		const lines = wrapWords(text, roomPx, measure, linesMax);
 		const isShortened = wrapWords(text, roomPx, measure, linesMax + 1).length > linesMax;
-		const width = Math.max(headingWidthPx, ...lines.map(measure)) + 2 * paddingPx;
-		const height = framePx + (lines.length - 1) * sizePx * lineRatio + sizePx;
+		const width = Math.max(headingWidthPx, ...lines.map(measure)) + 2 * bubblePaddingPx;
+		const height = bubbleHeightPx(lines.length, sizePx);
 		// Of the shapes that shorten the text, the one with the smallest type shows the most.
 		const shapeCost = isShortened ? costs.shortened * sizePx : rank * costs.perShape;
 		for (const box of placesFor({ width, height }, canvas)) {
@@ -134,12 +137,18 @@ export function paintBubble(surface: Surface, bubble: Bubble, palette: DrawingPa
 		surface.lines([[from.x, from.y, to.x, to.y]], { stroke: palette.raised, widthPx: borderPx + 1 });
 		surface.lines(outline, { fill: palette.raised, stroke: colour, widthPx: borderPx });
 	}
-	const top = box.top + paddingPx;
+	const top = box.top + bubblePaddingPx;
 	const headingY = top + headingPx * 0.7;
-	surface.text(bubble.heading, { x: box.left + paddingPx, y: headingY, sizePx: headingPx, weight: 700, fill: colour });
+	surface.text(bubble.heading, {
+		x: box.left + bubblePaddingPx,
+		y: headingY,
+		sizePx: headingPx,
+		weight: 700,
+		fill: colour,
+	});
 	const place = bubble.isRightToLeft
-		? ({ x: box.right - paddingPx, anchor: "end" } as const)
-		: ({ x: box.left + paddingPx, anchor: "start" } as const);
+		? ({ x: box.right - bubblePaddingPx, anchor: "end" } as const)
+		: ({ x: box.left + bubblePaddingPx, anchor: "start" } as const);
 	for (const [row, line] of lines.entries()) {
 		// A surface writes from left to right, unless an isolate says otherwise.
 		const directed = bubble.isRightToLeft ? `\u2067${line}\u2069` : line;

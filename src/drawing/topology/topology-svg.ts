@@ -7,7 +7,7 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { reasonText, type Story } from "../../shared/story/story.ts";
 import type { LabOutline } from "../../shared/view/outline.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
-import type { Size } from "../geometry/boxes.ts";
+import type { Box, Size } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import { drawingLabels } from "../labels.ts";
 import type { DrawingPalette } from "../palette.ts";
@@ -18,7 +18,7 @@ import { truncate, wrapWords } from "../text/fit.ts";
 import { fonts } from "../text/fonts.ts";
 import { layOutCluster } from "./cluster-layout.ts";
 import { busyLanes, describeWork } from "./flow-painter/flow-scene.ts";
-import { type LegendEntry, legendOf, type TopologyLegend } from "./legend.ts";
+import { type LegendEntry, legendOf } from "./legend.ts";
 import { commonLinkLabel } from "./link-labels.ts";
 import { linkPaths } from "./link-lines.ts";
 import { placeMessages } from "./message-marks.ts";
@@ -40,6 +40,11 @@ export interface PictureSentence {
 	readonly text: string;
 }
 
+export interface PictureAside {
+	readonly widthPx: number;
+	paint(surface: Surface, box: Box): void;
+}
+
 export interface ClusterInput extends SceneSource {
 	readonly flights: readonly TopologyMessage[];
 	/** Replaces the messages in flight. An inline drawing leaves the story's sentences to its page. */
@@ -54,6 +59,8 @@ export interface TopologySvgInput extends ClusterInput {
 	/** Says below the heading whether the cluster works. */
 	readonly sentence?: PictureSentence | undefined;
 	readonly palette: DrawingPalette;
+	/** Stands to the right of the drawing, and is as high. */
+	readonly aside?: PictureAside | undefined;
 	readonly isInline?: boolean;
 	readonly id?: string;
 }
@@ -202,8 +209,8 @@ export function planSvg(
 	);
 }
 
-/** @returns the legend of what it has painted */
-export function paintCluster(painter: Painter, scene: TopologyScene, input: ClusterInput): TopologyLegend {
+/** @returns the legend of what it has painted, without the symbols that a drawing of flows explains by its names */
+export function paintCluster(painter: Painter, scene: TopologyScene, input: ClusterInput): readonly LegendEntry[] {
 	const { surface, palette, layout } = painter;
 	const { plan, view, flights, told } = input;
 	const paintOn = (target: Surface): void => {
@@ -213,7 +220,7 @@ export function paintCluster(painter: Painter, scene: TopologyScene, input: Clus
 		paintBoundaryLabel(own);
 	};
 	paintOn(surface);
-	if (told !== undefined) return { key: [], notable: [], ordinary: [] };
+	if (told !== undefined) return [];
 	const sizePx = messageSizePx(layout.style);
 	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
 		layout,
@@ -225,7 +232,14 @@ export function paintCluster(painter: Painter, scene: TopologyScene, input: Clus
 		clearance: { numbers: findNumberBoxes(paintOn, surface), sizePx },
 	});
 	for (const { at, style } of messages) paintMessage(surface, style, { ...at, sizePx }, palette);
-	return legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
+	const styles = messages.map(({ style }) => style);
+	const { key, notable, ordinary } = legendOf({
+		layout,
+		scene,
+		messages: styles,
+		forms: styles.map(({ form }) => form),
+	});
+	return [...key, ...notable, ...(layout.flowView === undefined ? ordinary : [])];
 }
 
 /** A rule, and below it the legend or the story's sentences. */
@@ -249,26 +263,28 @@ function footSvg(
 
 /** @returns a document, or with `isInline` an element for a page */
 export function topologySvg(input: TopologySvgInput): string {
-	const { view, heading, palette, isInline, id = "topology" } = input;
+	const { view, heading, palette, aside, isInline, id = "topology" } = input;
 	const layout = { ...input.layout.withPartition(view.partition), spreadClient: undefined };
-	const widthPx = Math.max(widthPxMin, layout.size.width) + marginPx * 2;
-	const sentenceSurface = new SvgSurface(id, fonts.print);
-	const topPx = paintSentence(sentenceSurface, input, widthPx);
+	const asidePx = aside === undefined ? 0 : aside.widthPx + marginPx;
+	const widthPx = Math.max(widthPxMin, layout.size.width + asidePx) + marginPx * 2;
+	const pageSurface = new SvgSurface(id, fonts.print);
+	const topPx = paintSentence(pageSurface, input, widthPx);
 	const surface = new SvgSurface(id, fonts.drawing);
 	const scene = input.scene ?? describeScene(input);
-	const { key, notable, ordinary } = paintCluster({ surface, palette, layout }, scene, input);
-	const entries = [...key, ...notable, ...ordinary];
+	const entries = paintCluster({ surface, palette, layout }, scene, input);
 	const drawing = element(
 		"g",
 		{
-			transform: `translate(${Math.round((widthPx - layout.size.width) / 2)} ${topPx + marginPx})`,
+			transform: `translate(${Math.round((widthPx - asidePx - layout.size.width) / 2)} ${topPx + marginPx})`,
 			"font-family": fonts.drawing.family,
 		},
 		surface.take(),
 	);
 	const ruleY = Math.round(topPx + layout.size.height + marginPx * 2);
+	const right = widthPx - marginPx;
+	aside?.paint(pageSurface, { left: right - aside.widthPx, top: topPx + marginPx, right, bottom: ruleY - marginPx });
 	const { markup, bottom: heightPx } = footSvg(entries, input, { ruleY, widthPx });
-	const content = [headingSvg(heading, palette, widthPx), sentenceSurface.take(), drawing, markup].join("\n");
+	const content = [headingSvg(heading, palette, widthPx), pageSurface.take(), drawing, markup].join("\n");
 	return svgDocument(
 		{
 			widthPx,

@@ -157,10 +157,10 @@ describe("the topology SVG", () => {
 			);
 		logEvent(source.log, "messageSent", { atUs: 2_200, node: 0 }, { ...message, sequence: 10 }, null);
 		const root = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs: 600, theme: "light" } }));
-		// The legend has one of each.
-		expect(countMarkers(root)).toEqual({ requests: 1 + 6, replies: 1 + 2, losses: 1 });
+		// The legend has one of each that is drawn.
+		expect(countMarkers(root)).toEqual({ requests: 1 + 6, replies: 1 + 2, losses: 0 });
 		const later = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs: 2_050, theme: "light" } }));
-		expect(countMarkers(later)).toEqual({ requests: 1 + 4, replies: 1, losses: 1 });
+		expect(countMarkers(later)).toEqual({ requests: 1 + 4, replies: 0, losses: 0 });
 	});
 
 	test("marks a duplicate from its creation to its delivery, and adds it to the legend", async () => {

@@ -1,24 +1,29 @@
 /** Loads what an exported drawing of the cluster shows at one time. It does not move the time cursor. */
-import { outlineLab } from "../../../../drawing/lab-outline.ts";
 import { captionFactNames, captionScene, readCaptions } from "../../../../drawing/run-captions.ts";
-import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
+import { fromSavedPositions, type TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { describeScene } from "../../../../drawing/topology/topology-scene.ts";
-import { type ClusterInput, layOutForExport } from "../../../../drawing/topology/topology-svg.ts";
+import type { ClusterInput } from "../../../../drawing/topology/topology-svg.ts";
 import { captionsByName, roleResolver } from "../../../../os/profiles.ts";
 import type { NodeRoles } from "../../../../shared/projection/node-roles.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import type { RunController } from "../state/run-controller.ts";
+import { layOutView } from "../topology/graph.ts";
 import { layoutRegistry } from "../topology/layout-registry.ts";
+import { savedView } from "../topology/view-cache.ts";
 
 export interface ClusterScene extends ClusterInput {
 	readonly scene: ReturnType<typeof describeScene>;
 	readonly conclusion: ServiceConclusion | undefined;
 }
 
-/** That of the screen, if the topology is open. */
-export function layoutOf({ id, plan, state: { positions } }: RunController): TopologyLayout {
-	return layoutRegistry.read(id) ?? layOutForExport(plan, outlineLab(plan, captionsByName), { positions });
+/** About the room that the drawing has in a window of 1280 × 720. */
+const hiddenStage = { width: 820, height: 480 };
+
+/** That of the screen. Behind another tab, the drawing keeps its wiring, its expanded groups and its moved nodes. */
+export function layoutOf({ id, plan, state: { run, positions } }: RunController): TopologyLayout {
+	const options = { size: hiddenStage, pinned: fromSavedPositions(positions) };
+	return layoutRegistry.read(id) ?? layOutView(plan, savedView(run.session))(options);
 }
 
 export async function loadNodeRoles({ id, plan, client }: RunController, { view }: StateSnapshot): Promise<NodeRoles> {

@@ -14,15 +14,18 @@ import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import { type DrawingTheme, palettes } from "../../../../drawing/palette.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../drawing/svg.ts";
 import type { StoryPicture } from "../../../../drawing/topology/story/story-painter.ts";
-import { type PictureSentence, topologySvg } from "../../../../drawing/topology/topology-svg.ts";
+import { type PictureAside, type PictureSentence, topologySvg } from "../../../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";
+import type { StateSnapshot } from "../../../state/contract-types.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, type RunState, shownUs } from "../state/run-state.ts";
 import type { Failure, OpenStory } from "../state/story-controller.ts";
 import { TimelineLoader } from "../timeline/timeline-loader.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
 import { layoutOf, loadClusterScene, loadNodeRoles } from "./cluster-scene.ts";
+import { loadMarks, loadTerminal, showsTerminal } from "./terminal-moment.ts";
+import { paintTerminal, terminalWidthPx } from "./terminal-painter.ts";
 
 function buildHeading({ plan, state }: RunController, timeLabel: string): Heading {
 	const { run, branches } = state;
@@ -75,10 +78,22 @@ export async function loadStory(
 	return story === null ? undefined : { story };
 }
 
-/** The cluster as the screen shows it, or with a story. @throws QuorateError if the log cannot be read */
+async function loadAside(
+	run: RunController,
+	shown: StateSnapshot,
+	signal: AbortSignal,
+): Promise<PictureAside | undefined> {
+	const atUs = shown.view.virtualUs;
+	const terminal = await loadTerminal(run, shown, { atUs, marks: await loadMarks(run, atUs, signal), signal });
+	if (terminal === null) return undefined;
+	return { widthPx: terminalWidthPx, paint: (surface, box) => paintTerminal(surface, terminal, { box, atUs }) };
+}
+
+/** The cluster with its terminal, or with a story. @throws QuorateError if the log cannot be read */
 export async function renderTopologySvg(
 	run: RunController,
 	{ theme, shown: loaded, sentence, storyChoice }: ClusterMoment,
+	signal: AbortSignal,
 ): Promise<string> {
 	const { state } = run;
 	const layout = layoutOf(run);
@@ -93,6 +108,7 @@ export async function renderTopologySvg(
 		...(await loadClusterScene(run, shown, { nodeRoles, isLoadKnown: isLoadKnown(run.state) })),
 		layout,
 		told,
+		aside: told === undefined && showsTerminal(run) ? await loadAside(run, shown, signal) : undefined,
 		sentence: isScreenTime ? sentence : undefined,
 		heading: buildHeading(run, drawingLabels.at(formatAccountTime(shown.view.virtualUs))),
 		palette: palettes[theme],

@@ -33,9 +33,9 @@ export function useClusterMoment(): ShownMoment {
 
 export function useClusterPicture(moment: ClusterMoment): ReloadablePreview<Picture> {
 	const run = useRun();
-	return usePreview<Picture>([moment.theme, moment.sentence, moment.storyChoice?.subject], async () => ({
+	return usePreview<Picture>([moment.theme, moment.sentence, moment.storyChoice?.subject], async (signal) => ({
 		subject: "topology",
-		svg: await renderTopologySvg(run, moment),
+		svg: await renderTopologySvg(run, moment, signal),
 		traits: {
 			atUs: moment.shown?.view.virtualUs,
 			theme: moment.theme,

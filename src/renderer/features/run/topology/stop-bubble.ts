@@ -1,4 +1,4 @@
-/** Paints the bubble of a stop over the cluster, on any canvas that has the size of the drawing. No React. */
+/** Paints the bubble of a stop over the cluster. No React. */
 import type { Box } from "../../../../drawing/geometry/boxes.ts";
 import type { DrawingPalette } from "../../../../drawing/palette.ts";
 import type { Surface } from "../../../../drawing/surface.ts";

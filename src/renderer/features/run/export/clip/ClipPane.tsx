@@ -5,6 +5,7 @@ import { strings } from "../../../../strings.ts";
 import { stopsOfNotes } from "../../state/notes/stops.ts";
 import type { PaneProps } from "../export-settings.ts";
 import { Checkbox, Pane, PreviewFrame } from "../PaneParts.tsx";
+import { showsTerminal } from "../terminal-moment.ts";
 import { usePreview } from "../use-preview.ts";
 import { stopsMax, stopsWithin } from "./clip-frames.ts";
 import { readRange, typedRangeOf } from "./clip-range.ts";
@@ -26,7 +27,7 @@ export function ClipPane({ settings, change, visible }: PaneProps): ReactElement
 	const [{ endUs, notes, hasTerminal }] = useState(() => ({
 		endUs: run.state.run.virtualUs,
 		notes: stopsOfNotes(run.state.pinnedNotes),
-		hasTerminal: run.terminal.store.get().isOpen,
+		hasTerminal: showsTerminal(run),
 	}));
 	const { theme, clipRange, hasClipNotes } = settings;
 	const typed = clipRange ?? typedRangeOf({ fromUs: 0, toUs: endUs });

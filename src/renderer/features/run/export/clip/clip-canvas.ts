@@ -1,27 +1,29 @@
-/** Paints the frames of a clip: the status sentence, the cluster with its legend and a note, the terminal and the time. */
-import type { Size } from "../../../../../drawing/geometry/boxes.ts";
+/** Paints the frames of a clip: the status sentence, the cluster and its legend, the terminal, a note and the time. */
+import { type Box, inflate, type Size } from "../../../../../drawing/geometry/boxes.ts";
 import type { DrawingPalette } from "../../../../../drawing/palette.ts";
 import { measureOn } from "../../../../../drawing/surface.ts";
 import { truncate } from "../../../../../drawing/text/fit.ts";
 import type { LegendEntry } from "../../../../../drawing/topology/legend.ts";
+import { symbolBoxOf } from "../../../../../drawing/topology/story/story-scene.ts";
 import type { TopologyLayout } from "../../../../../drawing/topology/topology-layout.ts";
 import { paintCluster } from "../../../../../drawing/topology/topology-svg.ts";
 import { required } from "../../../../../shared/errors.ts";
 import { formatListedTime } from "../../../../../shared/time-text.ts";
 import { measureTextWidth } from "../../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../../drawing/canvas-surface.ts";
+import { strings } from "../../../../strings.ts";
 import type { Stop } from "../../state/notes/stops.ts";
 import type { StatusSentence } from "../../status/status-sentence.ts";
-import { paintStopBubble } from "../../topology/stop-bubble.ts";
+import { paintTerminal, terminalWidthPx } from "../terminal-painter.ts";
 import type { ClipFrame, ClipRange } from "./clip-frames.ts";
 import type { ClipMoment } from "./clip-moment.ts";
-import { paintTerminal } from "./terminal-painter.ts";
+import { noteBandHeightPx, paintNote } from "./note-band.ts";
 
 const marginPx = 12;
 const statusBar = { heightPx: 48, fontPx: 21, washOpacity: 0.12 };
 const legend = { heightPx: 30, fontPx: 14, symbolGapPx: 6, entryGapPx: 16 };
 const timeBar = { heightPx: 40, fontPx: 16, titlePx: 240, clockPx: 96, trackPx: 6, pinPx: 10, pinFontPx: 12 };
-const terminalPx = 380;
+const ringGapPx = 4;
 /** A smaller drawing is centred, and a larger one is scaled down. */
 const stageMin = { width: 720, height: 400 };
 const stageMax = { width: 1_280, height: 800 };
@@ -30,6 +32,7 @@ const widthPxMin = 960;
 
 export interface ClipLook {
 	readonly title: string;
+	readonly nodeNames: readonly string[];
 	readonly range: ClipRange;
 	readonly layout: TopologyLayout;
 	readonly palette: DrawingPalette;
@@ -45,6 +48,7 @@ export class ClipCanvas {
 	readonly #look: ClipLook;
 	readonly #stage: Size;
 	readonly #scale: number;
+	readonly #noteBandPx: number;
 	readonly #context: CanvasRenderingContext2D;
 	readonly #surface: CanvasSurface;
 	/** Entries stay while there is room, or the legend would flicker as messages come and go. */
@@ -52,49 +56,55 @@ export class ClipCanvas {
 
 	constructor(look: ClipLook) {
 		const { width, height } = look.layout.size;
-		const besidePx = marginPx * 2 + (look.hasTerminal ? terminalPx + marginPx : 0);
+		const besidePx = marginPx * 2 + (look.hasTerminal ? terminalWidthPx + marginPx : 0);
 		this.#look = look;
 		this.#scale = Math.min(1, stageMax.width / width, stageMax.height / height);
 		this.#stage = {
 			width: Math.max(stageMin.width, widthPxMin - besidePx, Math.ceil(width * this.#scale)),
 			height: Math.max(stageMin.height, Math.ceil(height * this.#scale)),
 		};
-		this.size = {
-			width: this.#stage.width + besidePx,
-			height: statusBar.heightPx + marginPx + this.#stage.height + legend.heightPx + timeBar.heightPx,
-		};
-		const canvas = Object.assign(document.createElement("canvas"), this.size);
+		const canvas = document.createElement("canvas");
 		this.#context = required(canvas.getContext("2d", { willReadFrequently: true }), "a canvas for the clip");
 		this.#surface = new CanvasSurface(this.#context, measureTextWidth);
+		const widthPx = this.#stage.width + besidePx;
+		const texts = look.stops.map(({ text }) => text);
+		this.#noteBandPx = noteBandHeightPx(this.#surface, texts, widthPx - 2 * marginPx);
+		const footPx = legend.heightPx + (texts.length > 0 ? this.#noteBandPx + marginPx : 0) + timeBar.heightPx;
+		this.size = { width: widthPx, height: statusBar.heightPx + marginPx + this.#stage.height + footPx };
+		Object.assign(canvas, this.size);
 	}
 
 	paint({ atUs, stop }: ClipFrame, { cluster, sentence, terminal }: ClipMoment): void {
-		const { palette, stopCount } = this.#look;
+		const { palette } = this.#look;
 		const [surface, stage, scale] = [this.#surface, this.#stage, this.#scale];
 		const layout = { ...this.#look.layout.withPartition(cluster.view.partition), spreadClient: undefined };
 		const top = statusBar.heightPx + marginPx;
-		const insetX = Math.round((stage.width - layout.size.width * scale) / 2);
-		const insetY = Math.round((stage.height - layout.size.height * scale) / 2);
+		const [right, bottom] = [this.size.width - marginPx, top + stage.height + legend.heightPx];
+		const left = marginPx + Math.round((stage.width - layout.size.width * scale) / 2);
+		const drawingTop = top + Math.round((stage.height - layout.size.height * scale) / 2);
 		surface.rect({ x: 0, y: 0, ...this.size }, { fill: palette.paper });
-		const { key, notable } = this.#paintAt(marginPx + insetX, top + insetY, () => {
+		const entries = this.#paintAt(left, drawingTop, () => {
 			this.#context.scale(scale, scale);
 			return paintCluster({ surface, palette, layout }, cluster.scene, cluster);
 		});
 		this.#paintStatus(sentence);
-		this.#paintLegend([...key, ...notable], top + stage.height + legend.heightPx / 2);
+		this.#paintLegend(entries, bottom - legend.heightPx / 2);
 		this.#paintTime(atUs);
 		if (terminal !== null) {
-			const right = this.size.width - marginPx;
-			const bottom = this.size.height - timeBar.heightPx - marginPx / 2;
-			paintTerminal(surface, terminal, { box: { left: right - terminalPx, top, right, bottom }, atUs });
+			const box = { left: right - terminalWidthPx, top, right, bottom: bottom - marginPx / 2 };
+			paintTerminal(surface, terminal, { box, atUs });
 		}
 		if (stop === null) return;
-		const graph: Parameters<typeof paintStopBubble>[1]["graph"] = {
-			layout,
-			toStage: ({ x, y }) => ({ x: insetX + x * scale, y: insetY + y * scale }),
-		};
-		const size = { width: stage.width, height: stage.height + legend.heightPx };
-		this.#paintAt(marginPx, top, () => paintStopBubble(surface, { stop, stopCount, graph, size, palette }));
+		const vertex = layout.vertices[stop.node];
+		const toCanvas = (box: Box): Box => ({
+			left: left + box.left * scale,
+			top: drawingTop + box.top * scale,
+			right: left + box.right * scale,
+			bottom: drawingTop + box.bottom * scale,
+		});
+		const target = vertex && inflate(toCanvas(symbolBoxOf(vertex)), ringGapPx);
+		const band = { left: marginPx, top: bottom, right, bottom: bottom + this.#noteBandPx };
+		paintNote(surface, { heading: this.#headingOf(stop), text: stop.text, band, target }, palette);
 	}
 
 	readPixels(): Uint8ClampedArray {
@@ -103,6 +113,13 @@ export class ClipCanvas {
 
 	toDataUrl(): string {
 		return this.#context.canvas.toDataURL();
+	}
+
+	/** The ring around the node is small on a slide, so the heading names the node too. */
+	#headingOf(stop: Stop): string {
+		const heading = strings.watch.heading(stop, this.#look.stopCount);
+		const name = this.#look.nodeNames[stop.node];
+		return name === undefined ? heading : `${heading} · ${name}`;
 	}
 
 	#paintAt<Result>(x: number, y: number, paint: () => Result): Result {

@@ -4,6 +4,7 @@ import type { Stop } from "../../state/notes/stops.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { layoutOf } from "../cluster-scene.ts";
 import { storedBytesMax } from "../png.ts";
+import { loadMarks } from "../terminal-moment.ts";
 import { ClipCanvas } from "./clip-canvas.ts";
 import { type ClipFrame, type ClipRange, planFrames, stopsWithin } from "./clip-frames.ts";
 import { loadMoment } from "./clip-moment.ts";
@@ -35,6 +36,7 @@ async function prepareClip(run: RunController, options: ClipOptions, signal: Abo
 	const stops = stopsWithin(options.stops, range);
 	const canvas = new ClipCanvas({
 		title: plan.title,
+		nodeNames: plan.nodes.map(({ name }) => name),
 		range,
 		layout: layoutOf(run),
 		palette: palettes[theme],
@@ -42,8 +44,8 @@ async function prepareClip(run: RunController, options: ClipOptions, signal: Abo
 		stops,
 		stopCount: options.stops.length,
 	});
-	const [{ faults: marks }, { points }] = await Promise.all([
-		client.call("log.density", { runId, fromUs: 0, toUs: range.toUs, buckets: 1, nodes: [0] }, { signal }),
+	const [marks, { points }] = await Promise.all([
+		loadMarks(run, range.toUs, signal),
 		client.call("log.turningPoints", { runId, ...range }, { signal }),
 	]);
 	const speed = plan.freePlay?.speed ?? 1;

@@ -1,13 +1,15 @@
 /** Paints the last lines of a terminal, which the window shows as HTML. Pure. */
-import { areaOf, type Box } from "../../../../../drawing/geometry/boxes.ts";
-import { palettes } from "../../../../../drawing/palette.ts";
-import type { Surface } from "../../../../../drawing/surface.ts";
-import { hasFailed, outputOf, rootDirectory, type TerminalLine } from "../../../../../os/shell/view/transcript.ts";
-import { typedExcerpt } from "../../../../../shared/text/screen-text.ts";
-import { formatRunningTime } from "../../../../../shared/time-text.ts";
-import { terminalStrings as labels } from "../../../../views/shell/strings.ts";
-import type { TerminalMoment } from "./clip-moment.ts";
+import { areaOf, type Box } from "../../../../drawing/geometry/boxes.ts";
+import { palettes } from "../../../../drawing/palette.ts";
+import type { Surface } from "../../../../drawing/surface.ts";
+import { splitGraphemes } from "../../../../drawing/text/fit.ts";
+import { hasFailed, outputOf, rootDirectory, type TerminalLine } from "../../../../os/shell/view/transcript.ts";
+import { typedExcerpt } from "../../../../shared/text/screen-text.ts";
+import { formatRunningTime } from "../../../../shared/time-text.ts";
+import { terminalStrings as labels } from "../../../views/shell/strings.ts";
+import type { TerminalMoment } from "./terminal-moment.ts";
 
+export const terminalWidthPx = 380;
 /** As in the window, whatever the theme. */
 const palette = palettes.dark;
 const font = { sizePx: 15, isMono: true };
@@ -29,14 +31,23 @@ interface Row {
 	readonly aside?: { readonly text: string; readonly fill: string } | undefined;
 }
 
-/** Breaks at any character, so that the columns of a table stay aligned. */
-function breakText(text: string, columns: number): readonly string[] {
-	return text.split("\n").flatMap((line) => {
-		const characters = [...line.replace(/([^\t]*)\t/g, (_, cell: string) => padToTab(cell))];
-		const rowCount = Math.max(1, Math.ceil(characters.length / columns));
-		return Array.from({ length: rowCount }, (_, row) => characters.slice(row * columns, (row + 1) * columns).join(""));
-	});
+/** Breaks after spaces, and inside a word only if it is longer than a row. Keeps the spaces that align a table. */
+function breakLine(line: string, columns: number): readonly string[] {
+	const rows: string[][] = [[]];
+	for (const word of line.replace(/([^\t]*)\t/g, (_, cell: string) => padToTab(cell)).split(/(?<= )(?=[^ ])/)) {
+		const length = splitGraphemes(word.trimEnd()).length;
+		const usedCount = rows.at(-1)?.length ?? 0;
+		if (length <= columns && usedCount + length > columns) rows.push([]);
+		for (const character of splitGraphemes(word)) {
+			if (character !== " " && (rows.at(-1)?.length ?? 0) >= columns) rows.push([]);
+			rows.at(-1)?.push(character);
+		}
+	}
+	return rows.map((row) => row.slice(0, columns).join(""));
 }
+
+const breakText = (text: string, columns: number): readonly string[] =>
+	text.split("\n").flatMap((line) => breakLine(line, columns));
 
 const padToTab = (cell: string): string => cell + " ".repeat(tabColumns - (cell.length % tabColumns));
 const signOf = (directory: string): string => (directory === rootDirectory ? "" : `${directory} `) + labels.prompt;
@@ -70,7 +81,8 @@ function terminalRows(
 	const rowsOf = (line: TerminalLine): readonly Row[] => {
 		return [
 			...(line.isResult === true ? [] : typed(signOf(line.typedIn), typedExcerpt(line.line), asideOf(line, atUs))),
-			...plain(outputOf(line), hasFailed(line) ? palette.bad : palette.soft),
+			...plain(outputOf(line), hasFailed(line) && line.status === undefined ? palette.bad : palette.soft),
+			...plain(hasFailed(line) && line.status !== undefined ? labels.exitStatus(line.status) : "", palette.bad),
 			...plain(line.phase === "lost" ? labels.lost(laptop) : "", palette.bad),
 		];
 	};
