@@ -146,6 +146,8 @@ const entries = {
 	marked: ringEntry(labels.marked, { isMarked: true }),
 };
 
+export const plainLinkEntry: LegendEntry = linkEntry("up");
+
 /** The meaning of a marked node in a walkthrough. */
 export const changedEntry: LegendEntry = { ...entries.marked, text: "changed" };
 
@@ -236,7 +238,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 		...when(hasKind("summary") && layout.flowView?.racks === undefined, entries.tile, entries.expand),
 		...when(hasKind("grid"), entries.collapse),
 		...when(layout.boundary?.enclosures[0]?.letterAt !== undefined, entries.letter),
-		...when(linkStates.has("up"), linkEntry("up")),
+		...when(linkStates.has("up"), plainLinkEntry),
 		...when(hasBundle, entries.bundle),
 		...roleEntries([...nodes, ...drawnSwitches(layout, scene)].map(({ role }) => role)),
 		...when(

@@ -18,7 +18,7 @@ import { truncate, wrapWords } from "../text/fit.ts";
 import { fonts } from "../text/fonts.ts";
 import { layOutCluster } from "./cluster-layout.ts";
 import { busyLanes, describeWork } from "./flow-painter/flow-scene.ts";
-import { type LegendEntry, legendOf } from "./legend.ts";
+import { type LegendEntry, legendOf, plainLinkEntry, type TopologyLegend } from "./legend.ts";
 import { commonLinkLabel } from "./link-labels.ts";
 import { linkPaths } from "./link-lines.ts";
 import { placeMessages } from "./message-marks.ts";
@@ -209,8 +209,8 @@ export function planSvg(
 	);
 }
 
-/** @returns the legend of what it has painted, without the symbols that a drawing of flows explains by its names */
-export function paintCluster(painter: Painter, scene: TopologyScene, input: ClusterInput): readonly LegendEntry[] {
+/** @returns the legend of what it has painted */
+export function paintCluster(painter: Painter, scene: TopologyScene, input: ClusterInput): TopologyLegend {
 	const { surface, palette, layout } = painter;
 	const { plan, view, flights, told } = input;
 	const paintOn = (target: Surface): void => {
@@ -220,7 +220,7 @@ export function paintCluster(painter: Painter, scene: TopologyScene, input: Clus
 		paintBoundaryLabel(own);
 	};
 	paintOn(surface);
-	if (told !== undefined) return [];
+	if (told !== undefined) return { key: [], notable: [], ordinary: [] };
 	const sizePx = messageSizePx(layout.style);
 	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
 		layout,
@@ -233,13 +233,7 @@ export function paintCluster(painter: Painter, scene: TopologyScene, input: Clus
 	});
 	for (const { at, style } of messages) paintMessage(surface, style, { ...at, sizePx }, palette);
 	const styles = messages.map(({ style }) => style);
-	const { key, notable, ordinary } = legendOf({
-		layout,
-		scene,
-		messages: styles,
-		forms: styles.map(({ form }) => form),
-	});
-	return [...key, ...notable, ...(layout.flowView === undefined ? ordinary : [])];
+	return legendOf({ layout, scene, messages: styles, forms: styles.map(({ form }) => form) });
 }
 
 /** A rule, and below it the legend or the story's sentences. */
@@ -271,7 +265,9 @@ export function topologySvg(input: TopologySvgInput): string {
 	const topPx = paintSentence(pageSurface, input, widthPx);
 	const surface = new SvgSurface(id, fonts.drawing);
 	const scene = input.scene ?? describeScene(input);
-	const entries = paintCluster({ surface, palette, layout }, scene, input);
+	const { key, notable, ordinary } = paintCluster({ surface, palette, layout }, scene, input);
+	// Beside a key, the nodes' names explain their symbols. Only the legend tells a working link from a cut one.
+	const entries = [...key, ...notable, ...ordinary.filter((entry) => key.length === 0 || entry === plainLinkEntry)];
 	const drawing = element(
 		"g",
 		{

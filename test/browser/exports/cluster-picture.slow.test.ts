@@ -1,5 +1,6 @@
 /** The exported picture of the cluster shows what the window shows, and no user's text reverses the words around it. */
 import { expect, test } from "vitest";
+import { drawingLabels } from "../../../src/drawing/labels.ts";
 import { askLine } from "../../../src/shared/command/command-grammar.ts";
 import { descendants, labelsOf, parseMarkup, textOf } from "../../simulator/pictures/markup.ts";
 import { chooseExport, exportPreview } from "../e2e/export-dialog.ts";
@@ -44,11 +45,12 @@ test("the picture has the terminal and a short legend, whichever tab is open", a
 });
 
 test("behind another tab, the picture keeps the wiring that the user chose", async () => {
-	await openRun({ lab: "front-door", time: "300ms" });
-	expect((await previewCluster()).legend).not.toContain("link");
+	const { flow } = drawingLabels.topologyLegend;
+	await openRun({ lab: "front-door", time: "1s" });
+	expect((await previewCluster()).legend).toContain(flow);
 	await driver.chooseMenuItem("View", "Show wiring");
 	await driver.showView("Charts");
-	expect((await previewCluster()).legend).toContain("link");
+	expect((await previewCluster()).legend).not.toContain(flow);
 });
 
 test("no view obeys an override in a file's name", async () => {

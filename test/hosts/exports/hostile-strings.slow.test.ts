@@ -164,8 +164,11 @@ interface Otlp {
 	}[];
 }
 
-/** Returns the text as the SVG and HTML exports show it: characters that XML cannot represent become a box. */
-const toDisplayedText = (text: string): string => wellFormed(text).replace(/[^\t\n\r\P{Cc}]|[\ufffe\uffff]/gu, "□");
+/** As the SVG and HTML exports show it: without overrides, and with a box for a character that XML cannot represent. */
+const toDisplayedText = (text: string): string =>
+	wellFormed(text)
+		.replace(/[\u202a-\u202e]/g, "")
+		.replace(/[^\t\n\r\P{Cc}]|[\ufffe\uffff]/gu, "□");
 const normaliseNewlines = (text: string): string => text.replace(/[\r\n\u0085\u2028\u2029]+/g, "\n");
 
 function unescapeHtml(html: string): string {

@@ -58,7 +58,7 @@ test("the report has whole answers, and neither mistyped lines, a host's mark no
 	const transcript = html.slice(html.indexOf("<summary>What was typed"), html.indexOf("<summary>All checks"));
 	expect(transcript.match(/(?<=<b>\$ ).*?(?=<\/b>)/gs)).toEqual(["seq 3", "sh none", "echo txt.exe"]);
 	expect(transcript).toContain("2 mistyped lines are left out.");
-	expect(html).not.toContain("ask laptop &quot;sl");
+	expect(html).not.toMatch(/ask laptop &quot;sl|“sl”/);
 	// The command that repeats the run needs the mark.
 	expect(html.replaceAll(/quorate run .*/g, "")).not.toMatch(/without Python|sh none …|\u202e/);
 });

@@ -83,12 +83,12 @@ export class ClipCanvas {
 		const left = marginPx + Math.round((stage.width - layout.size.width * scale) / 2);
 		const drawingTop = top + Math.round((stage.height - layout.size.height * scale) / 2);
 		surface.rect({ x: 0, y: 0, ...this.size }, { fill: palette.paper });
-		const entries = this.#paintAt(left, drawingTop, () => {
+		const { key, notable } = this.#paintAt(left, drawingTop, () => {
 			this.#context.scale(scale, scale);
 			return paintCluster({ surface, palette, layout }, cluster.scene, cluster);
 		});
 		this.#paintStatus(sentence);
-		this.#paintLegend(entries, bottom - legend.heightPx / 2);
+		this.#paintLegend([...key, ...notable], bottom - legend.heightPx / 2);
 		this.#paintTime(atUs);
 		if (terminal !== null) {
 			const box = { left: right - terminalWidthPx, top, right, bottom: bottom - marginPx / 2 };
