@@ -34,6 +34,7 @@ export const inspectionStrings = {
 		detailsHint: "clock, messages, timers, thread",
 		since: (time: string) => ` since ${time}`,
 		now: "Now",
+		busy: (percent: number) => `${percent}% busy`,
 		role: "Role",
 		moreActions: "More…",
 		causes: "Causes",

@@ -1,16 +1,14 @@
 /** The foot of the turning points: the active faults with their repairs, and the causes of a failure in a fold. */
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { useRun, useRunState } from "../../../../parts/context.ts";
+import { useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
-import { useDerived, useStore } from "../../../../state/store.ts";
+import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import { commandDestination } from "../../state/commands/run-commands.ts";
-import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
-import { listFaultRows } from "../../status/fault-rows.ts";
-import { FaultRows, useCanRepair } from "./FaultCardView.tsx";
+import { FaultRows } from "./FaultCardView.tsx";
 import { CauseSearch, Faults, useFold } from "./Faults.tsx";
 import { PlannedFaults } from "./PlannedFaults.tsx";
+import { useActiveFaults } from "./use-active-faults.ts";
 import { useFaultSections } from "./use-fault-sections.ts";
 
 const labels = strings.overview.faults;
@@ -53,21 +51,13 @@ export function BrokenNow(): ReactElement | null {
 }
 
 function ActiveFaults(): ReactElement | null {
-	const run = useRun();
-	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
-	const faults = useDerived(
-		run.store,
-		(state) => state.listed?.view,
-		(view) => (view === undefined ? [] : listFaultRows(view, periods, run.plan)),
-	);
-	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
-	const canRepair = useCanRepair() && faults.some(({ repair }) => repair !== null);
+	const { faults, startsBranch } = useActiveFaults();
 	if (faults.length === 0) return null;
 	return (
 		<Scroll label={labels.broken} className="broken-now scroll">
 			<h2>{labels.broken}</h2>
 			<FaultRows faults={faults} />
-			{startsBranch && canRepair && <p className="soft">{labels.startsBranch}</p>}
+			{startsBranch && <p className="soft">{labels.startsBranch}</p>}
 		</Scroll>
 	);
 }

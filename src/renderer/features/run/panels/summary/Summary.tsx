@@ -4,18 +4,18 @@ import type { ReactElement } from "react";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
-import { useDerived, useStore } from "../../../../state/store.ts";
+import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import { commandDestination } from "../../state/commands/run-commands.ts";
 import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
 import { isAtEnd, listedUs } from "../../state/run-state.ts";
-import { describePastFaults, listFaultRows } from "../../status/fault-rows.ts";
+import { describePastFaults } from "../../status/fault-rows.ts";
 import { ClockPanel } from "../clock/ClockPanel.tsx";
 import { isClockFault } from "../clock/clock-commands.ts";
 import { LabLinks } from "../LabLinks.tsx";
-import { FaultRows, useCanRepair } from "../overview/FaultCardView.tsx";
+import { FaultRows } from "../overview/FaultCardView.tsx";
 import { PlannedFaults } from "../overview/PlannedFaults.tsx";
 import { Sentence } from "../overview/Sentence.tsx";
+import { useActiveFaults } from "../overview/use-active-faults.ts";
 import { useCheckSummary } from "../use-check-summary.ts";
 import { WorkSummary } from "./WorkSummary.tsx";
 import "./summary.css";
@@ -74,20 +74,15 @@ function ActiveFaults({ clockNode }: { readonly clockNode?: number }): ReactElem
 	const { plan } = run;
 	const hasSecrets = plan.hiddenFaults !== undefined;
 	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
-	const allFaults = useDerived(
-		run.store,
-		(state) => state.listed?.view,
-		(view) => (view === undefined ? [] : listFaultRows(view, periods, plan)),
-	);
+	const { faults: allFaults, startsBranch } = useActiveFaults();
 	const faults = allFaults.filter((fault) => clockNode === undefined || !isClockFault(fault, clockNode));
 	const past = useRunState((state) => describePastFaults(periods, listedUs(state)));
-	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
-	const canRepair = useCanRepair() && faults.some(({ repair }) => repair !== null);
 	if (faults.length > 0)
 		return (
 			<>
+				{clockNode === undefined && <h2>{labels.faults.broken}</h2>}
 				<FaultRows faults={faults} />
-				{startsBranch && canRepair && clockNode === undefined && <p className="soft">{labels.faults.startsBranch}</p>}
+				{startsBranch && clockNode === undefined && <p className="soft">{labels.faults.startsBranch}</p>}
 			</>
 		);
 	if (past === null || hasSecrets || clockNode !== undefined) return null;
