@@ -45,9 +45,16 @@ export function findNeighbours(log: OpenLog, origin: StoredEvent): readonly Neig
 
 type AddNeighbour = (event: StoredEvent, relation: Neighbour["relation"]) => void;
 
+/** The key of the message that the event delivers or loses; null for other events. */
+function endedMessageKey(event: StoredEvent): ReturnType<typeof messageKey> | null {
+	if (kindOf(event) === idOf.messageDelivered) return deliveredMessageKey(event);
+	const isLoss = kindOf(event) === idOf.messageDropped;
+	return isLoss ? messageKey(nodeOf(event), readWord(event, droppedSequenceOffset)) : null;
+}
+
 function scanBackward(log: OpenLog, origin: StoredEvent, add: AddNeighbour): void {
 	const node = nodeOf(origin);
-	const originMessageKey = kindOf(origin) === idOf.messageDelivered ? deliveredMessageKey(origin) : null;
+	const originMessageKey = endedMessageKey(origin);
 	const requestKey =
 		kindOf(origin) === idOf.messageSent && readWord(origin, inReplyToOffset) !== 0
 			? messageKey(readWord(origin, recipientOffset), readWord(origin, inReplyToOffset))
@@ -81,14 +88,8 @@ function scanForward({ session, branch, eventCount }: OpenLog, origin: StoredEve
 	for (const event of session.events({ branch, fromIndex: origin.index + 1, toIndex: eventCount - 1 })) {
 		if (++scannedCount > neighbourScanMax || (hasFoundNext && originMessageKey === null && requestKey === null)) return;
 		const kind = kindOf(event);
-		if (kind === idOf.messageDelivered && originMessageKey !== null && deliveredMessageKey(event) === originMessageKey)
-			add(event, "delivery");
-		else if (
-			kind === idOf.messageDropped &&
-			originMessageKey !== null &&
-			messageKey(nodeOf(event), readWord(event, droppedSequenceOffset)) === originMessageKey
-		)
-			add(event, "loss");
+		if (originMessageKey !== null && endedMessageKey(event) === originMessageKey)
+			add(event, kind === idOf.messageDelivered ? "delivery" : "loss");
 		else if (
 			kind === idOf.messageSent &&
 			nodeOf(event) === node &&
