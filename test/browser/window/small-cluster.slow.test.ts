@@ -65,3 +65,31 @@ test("a link is cut from its line and healed from the list of links, while Raft'
 	await action("Cut link").waitFor();
 	expect(await driver.tab("Services").getAttribute("aria-selected")).toBe("true");
 });
+
+test("the faults in the summary do not squeeze the small cluster", async () => {
+	const commands = ["1s partition {server-1 server-2} {server-3 server-4 server-5}", "1s cut server-3 server-4"];
+	await openRun({ lab: "leader-election", freePlay: true, commands, time: "2s" });
+	await driver.page.setViewportSize({ width: 1024, height: 768 });
+	await driver.showView("Services");
+	const heading = driver.page.locator(".run-summary").getByRole("heading", { name: "Broken now" });
+	await heading.waitFor();
+	await node("server-4, up, in group B of the partition").waitFor();
+	await driver.waitForFrames(3);
+	const [drawing, below] = [await cluster().boundingBox(), await heading.boundingBox()];
+	expect(drawing!.y + drawing!.height).toBeLessThanOrEqual(below!.y);
+});
+
+test("a lost message's card says why, rings both ends, and has its sending and its contents", async () => {
+	const { page } = driver;
+	await openRun({ lab: "front-door", commands: ["100ms crash web-3"], time: "200ms" });
+	await driver.showPanel("All events");
+	await page.locator("#event-search").fill("kind=messageDropped");
+	await page.locator(".event-row", { hasNotText: "lost" }).first().waitFor({ state: "detached" });
+	await page.locator(".event-row", { hasText: "to web-3 lost: receiver down (http.request)" }).first().click();
+	await page.getByRole("heading", { name: "A message from balancer to web-3 was lost" }).waitFor();
+	await page.getByText("The receiver is down.").waitFor();
+	expect(await ringed()).toEqual(["balancer, up", "web-3, down"]);
+	for (const title of ["Causes", "Message"]) await driver.unfold(title);
+	await page.locator(".neighbour", { hasText: /sent here.*sent to web-3: http\.request/ }).waitFor();
+	await page.locator(".tree-row", { hasText: "visitor" }).waitFor();
+});
