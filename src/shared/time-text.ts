@@ -221,6 +221,9 @@ export function formatRunningTime(us: number): string {
 	return `${(tenths / 10).toFixed(1)} ${name}`;
 }
 
+/** How long a typed line ran, in the terminal and in all that repeats it. "0.0 s" would claim that it took no time. */
+export const formatLineDuration = (us: number): string => formatRunningTime(Math.max(us, usPerSecond / 10));
+
 // Clocks
 
 /** `main` is `01:23.456`, `1:00:00.000` or, from two days on, `104 d 00:12:08.000`. `fine` has the microseconds. */

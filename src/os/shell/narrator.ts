@@ -5,7 +5,7 @@ import type { FactValue } from "../../shared/fact.ts";
 import type { Narrator, Telling } from "../../shared/narration/narration.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { quoted, quotedAnswer } from "../../shared/narration/turning-point-text.ts";
-import { formatAccountDuration } from "../../shared/time-text.ts";
+import { formatLineDuration } from "../../shared/time-text.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { ExperienceNarration } from "./account/experience.ts";
 import { unixLaptopsIn } from "./account/processes.ts";
@@ -80,14 +80,16 @@ export const shellNarrator: Narrator = {
 				pending.begin(id, `${command} on ${name}`, source);
 				return;
 			}
-			const typedUs = isResult ? atUs - (fact.tookUs ?? 0) : pending.end(id);
+			const typedUs = pending.end(id) ?? atUs;
 			if (routineIds.delete(id)) {
 				if (routineOutcomes.get(`${node} ${line}`) === ok) return;
 				routineOutcomes.set(`${node} ${line}`, ok);
 			}
 			// A mistyped line says nothing about the cluster, but a full disk does.
 			if (state === "refused" && fact.isFull !== true) return;
-			const duration = typedUs === undefined ? "" : ` after ${formatAccountDuration(atUs - typedUs)}`;
+			// As in the terminal, the wait of a line that was typed ahead does not count.
+			const { tookUs = atUs - typedUs } = fact;
+			const duration = tookUs === 0 ? "" : ` after ${formatLineDuration(tookUs)}`;
 			const { verb, label, ...ending } = endingOf(fact);
 			// The first line of a result only repeats the command.
 			const output = isResult ? answer.replace(/^.*\n?/, "") : answer;

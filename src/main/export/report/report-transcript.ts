@@ -7,7 +7,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { withoutNoPythonMark } from "../../../shared/shell/no-python-mark.ts";
 import { screenText } from "../../../shared/text/screen-text.ts";
-import { formatAccountDuration } from "../../../shared/time-text.ts";
+import { formatLineDuration } from "../../../shared/time-text.ts";
 import { idOf, kindOf } from "../../session-store/log-location.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";
 import { factNameOf } from "../../timeline/cluster-sampler.ts";
@@ -90,10 +90,10 @@ function linesHtml(value: string): string {
 	return cut.split("\n").map(text).join("\n");
 }
 
-function waitText({ line: { answer, state, tookUs }, isLost }: Entry): string {
+function waitText({ line: { answer, state, tookUs = 0 }, isLost }: Entry): string {
 	if (state === "output") return "";
 	if (answer === null) return isLost ? "lost in a crash" : "no answer yet";
-	return tookUs === undefined ? "" : formatAccountDuration(tookUs);
+	return tookUs === 0 ? "" : formatLineDuration(tookUs);
 }
 
 function terminalCell({ line, printed, answer: finalAnswer, ok, state, status, isResult }: Line): string {
@@ -119,7 +119,7 @@ export function transcriptSection({ entries, omittedCount, mistypedCount }: Tran
 		{ name: "Time" },
 		...(hasSeveral ? [{ name: "Typed on" }] : []),
 		{ name: "Terminal" },
-		{ name: "Waited", isNumber: true },
+		{ name: "Took", isNumber: true },
 	];
 	const omissions = [
 		mistypedCount > 0 && `${pluralise(mistypedCount, "mistyped line is", "mistyped lines are")} left out.`,
