@@ -1,7 +1,7 @@
 /** Chooses the few turning points that a timeline numbers. Pure. */
 import { groupBy } from "../../shared/group-by.ts";
 import { importances } from "../../shared/narration/turning-point.ts";
-import { findDecisivePoints } from "./decisive-points.ts";
+import { findAnsweredFaults, findDecisivePoints } from "./decisive-points.ts";
 import type { StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 
 /** These are added to a point's importance. */
@@ -65,7 +65,9 @@ export function choosePoints(
 	);
 	const best = ranked.filter(({ merit }) => isCloseUp || merit > meritMin).sort((a, b) => b.merit - a.merit);
 	const decisive = isCloseUp || countMax === 0 ? [] : findDecisivePoints({ ...data, points }, causesUs);
-	const byPriority = [...new Set([...decisive, ...best.map(({ point }) => point)])];
+	// A recovery is never listed without the fault that it answers.
+	const withFaults = best.flatMap(({ point }) => [...findAnsweredFaults(points, point), point]);
+	const byPriority = [...new Set([...decisive, ...withFaults])];
 	const kept = new Set(byPriority.slice(0, Math.max(countMax, decisive.length)));
 	return points.filter((point) => kept.has(point));
 }
