@@ -1,15 +1,12 @@
 /** The row of a state timeline, just above its axis, that has the pins of the user's notes. Pure. */
 
-import { required } from "../../shared/errors.ts";
-import { type DiagramPin, drawPin, pinHeightPx } from "../note-pin.ts";
+import { type DiagramPin, drawPin, pinHeightPx, placePins } from "../note-pin.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
-import { spread } from "./point-marks.ts";
 import type { TimeAxis } from "./time-axis.ts";
 
 const stemPx = 3;
-/** More pins than this do not fit side by side. */
-const spreadPinsMax = 30;
+const pitchPx = 17;
 
 export const pinRowPx = pinHeightPx + stemPx + 1;
 
@@ -21,12 +18,10 @@ export interface PinRow {
 }
 
 export function paintPins(surface: Surface, { pins, axis, axisTopPx }: PinRow, palette: DrawingPalette): void {
-	const timeXs = pins.map(({ atUs }) => axis.xOf(atUs));
-	const xs = pins.length > spreadPinsMax ? timeXs : spread(timeXs, axis.rightPx);
 	const tipY = axisTopPx - stemPx;
-	for (const [position, { atUs, label }] of pins.entries()) {
-		const x = required(xs[position], "an x");
+	for (const { x, notes } of placePins(pins, ({ atUs }) => axis.xOf(atUs), { pitchPx, rightPx: axis.rightPx })) {
+		const [{ atUs, label }] = notes;
 		surface.lines([[x, tipY, axis.xOf(atUs), axisTopPx]], { stroke: palette.accent, widthPx: 1.5 });
-		drawPin({ surface, palette }, x, tipY, label);
+		drawPin({ surface, palette }, x, tipY, notes.length > 1 ? `${label}+` : label);
 	}
 }

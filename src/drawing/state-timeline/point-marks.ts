@@ -4,6 +4,7 @@ import { required } from "../../shared/errors.ts";
 import { formatListedTime } from "../../shared/time-text.ts";
 import { boxAround } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
+import { spread } from "../note-pin.ts";
 import { wrapWords } from "../text/fit.ts";
 import { type Mark, marginPx, placeText, type Section, type Sheet } from "./marks.ts";
 import type { TimelinePoint, TimeSpan } from "./timeline-data.ts";
@@ -40,15 +41,6 @@ function placeBadge(sheet: Sheet, { tone, symbol }: NumberedPoint, centre: Point
 	];
 }
 
-/** Moves ascending positions apart, evenly to both sides, but not beyond `rightPx`. */
-export function spread(positionsPx: readonly number[], rightPx: number): readonly number[] {
-	return positionsPx.map((_, i) => {
-		const implied = positionsPx.map((x, other) => x + (i - other) * badgePitchPx);
-		const balancedPx = (Math.max(...implied.slice(0, i + 1)) + Math.min(...implied.slice(i))) / 2;
-		return Math.min(balancedPx, rightPx - (positionsPx.length - 1 - i) * badgePitchPx);
-	});
-}
-
 export interface BadgeOptions {
 	readonly topPx: number;
 	/** Where the line of a point without a lane ends. */
@@ -66,7 +58,7 @@ export function placeBadges(
 	const { xOf, rightPx } = sheet.axis;
 	const centresPx = spread(
 		points.map(({ atUs }) => xOf(atUs)),
-		rightPx,
+		{ pitchPx: badgePitchPx, rightPx },
 	);
 	const placed = points.map((point, i) => {
 		const centre = { x: required(centresPx[i], "the place of a badge"), y: topPx + 1 + badgePx / 2 };

@@ -2,7 +2,15 @@ import { expect, test } from "vitest";
 import { controlMarkOf, isSpeedUp } from "../../shared/command/control-marks.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { centredLayout, type LabelLayout, labelAllMarks, labelMarks, tickTimes, toBarMarks } from "./fault-marks.ts";
+import {
+	centredLayout,
+	type LabelLayout,
+	labelAllMarks,
+	labelMarks,
+	startAlignedLayout,
+	tickTimes,
+	toBarMarks,
+} from "./fault-marks.ts";
 
 const plan = { nodes: [{ name: "web-1" }, { name: "web-2" }] } as unknown as Plan;
 const mark = (atUs: number, kind: string, node = 0, fields = {}) => ({
@@ -51,7 +59,7 @@ test("marks whose labels would overlap share one label", () => {
 	expect(labelTexts([mark(5, "linkHealed"), mark(6, "nodeCrashed")], 5)).toEqual(["link healed, web-1 crashes"]);
 	const restarts = [mark(7, "diskWiped"), mark(8, "diskWiped", 1), mark(9, "nodeBooted"), mark(9, "nodeBooted", 1)];
 	expect(labelTexts([...crashes, ...restarts], 5)).toEqual(["4 faults, 2 nodes come back"]);
-	expect(labelTexts([...crashes, ...restarts.slice(0, 2)], 5)).toEqual(["2 nodes destroyed"]);
+	expect(labelTexts([...crashes, ...restarts.slice(0, 2)], 5)).toEqual(["2 nodes crash and are wiped"]);
 	const cuts = ["a b", "a c", "b c"].map((text) => ({ ...mark(6, "linkCut", -1), text }));
 	expect(labelTexts(cuts, 5)).toEqual(["3 links cut"]);
 	expect(labelTexts([mark(6, "nodeCrashed"), mark(7, "nodeCrashed")], 5)).toEqual(["web-1 crashes 2 times"]);
@@ -123,6 +131,19 @@ test("a thousand faults get a few labels that stay on the bar, do not overlap an
 		expect(fromUs).toBeGreaterThanOrEqual(labelled[index - 1]?.toUs ?? 0);
 	expect(labelled.at(-1)?.toUs).toBeLessThanOrEqual(1_000);
 	expect(labelled.flatMap(({ markers }) => markers)).toHaveLength(1_000);
+});
+
+test("a label of the time bar begins at its own first mark, and covers no mark of another", () => {
+	const layout = startAlignedLayout(1_000, (text) => 10 + text.length * 7);
+	for (let gapUs = 5; gapUs < 200; gapUs += 7) {
+		const timesUs = [0, 1, 1.2, 2.5, 4, 4.1, 5].map((steps) => Math.round(steps * gapUs));
+		const marks = timesUs.map((atUs, index) => mark(atUs, index % 3 === 0 ? "linkCut" : "nodeCrashed", index % 2));
+		for (const { fromUs, toUs, markers } of labelAllMarks(toBarMarks(marks, plan), layout)) {
+			const ownUs = markers.map(({ atUs }) => atUs);
+			expect(timesUs.filter((atUs) => atUs >= fromUs && atUs < toUs)).toEqual(ownUs);
+			if (toUs < 1_000) expect(fromUs).toBe(ownUs[0]);
+		}
+	}
 });
 
 test("the time bar has a few ticks at round times", () => {

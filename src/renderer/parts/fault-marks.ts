@@ -47,6 +47,17 @@ export function centredLayout(lengthUs: number, widthUsOf: (text: string) => num
 	};
 }
 
+/**
+ * Begins each label at its first mark, unless the bar ends too soon. It never moves aside, and reserves the time up to
+ * its last mark, so that no label begins at the mark of another.
+ */
+export function startAlignedLayout(lengthUs: number, widthUsOf: (text: string) => number): LabelLayout {
+	return (text, { fromUs, toUs }) => {
+		const startUs = Math.max(0, Math.min(fromUs, lengthUs - widthUsOf(text)));
+		return { fromUs: startUs, toUs: Math.max(startUs + widthUsOf(text), toUs + widthUsOf("")) };
+	};
+}
+
 /** Leaves out commands and requests: a command is marked through the event that it causes. */
 export function toBarMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">): readonly BarMark[] {
 	const nodeNoun = nodeNounOf(plan);

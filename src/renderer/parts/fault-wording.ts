@@ -63,7 +63,7 @@ export function withoutConsequences(marks: readonly BarMark[]): readonly BarMark
 }
 
 /** The number of nodes, if each has crashed and lost its disk as in a fire, and nothing else has happened; else 0. */
-function countDestroyed(marks: readonly BarMark[]): number {
+function countWiped(marks: readonly BarMark[]): number {
 	const subjectsOf = (kind: string): ReadonlySet<string> =>
 		new Set(marks.filter((mark) => mark.kind === kind).map(({ subject }) => subject));
 	const wiped = subjectsOf("diskWiped");
@@ -83,8 +83,8 @@ function describePeriod([fault, end, ...others]: readonly BarMark[]): string | u
 /** @param group in time order */
 export function describeGroup(group: readonly BarMark[]): string {
 	const marks = withoutConsequences(group);
-	const destroyedCount = countDestroyed(marks);
-	if (destroyedCount > 1) return labels.destroyed(destroyedCount, marks[0]?.nodeNoun ?? plainNodeNoun);
+	const wipedCount = countWiped(marks);
+	if (wipedCount > 1) return labels.wiped(wipedCount, marks[0]?.nodeNoun ?? plainNodeNoun);
 	const period = describePeriod(marks);
 	if (period !== undefined) return period;
 	const byKind = Map.groupBy(marks, phraseKeyOf);

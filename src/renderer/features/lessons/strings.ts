@@ -192,7 +192,7 @@ export const lessonStrings = {
 			paces: { slow: "Slow", normal: "Normal", fast: "Fast" },
 		},
 		marks: {
-			destroyed: (count: number, { one }: NodeNoun) => `${pluralise(count, one)} destroyed`,
+			wiped: (count: number, { one }: NodeNoun) => `${pluralise(count, one)} crash and are wiped`,
 			/** After a count of different nodes or links, by event kind. */
 			several: ({ many }: NodeNoun): { readonly [kind: string]: string } => ({
 				nodeCrashed: `${many} crash`,

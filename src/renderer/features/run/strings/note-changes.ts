@@ -22,6 +22,8 @@ export const noteChangeStrings = {
 		newPlace: (atUs: number, subject?: string) =>
 			`At ${formatAccountTime(atUs)}${subject === undefined ? "" : `, on ${subject}`}`,
 		pinHint: "Untick this for a note about the whole session",
+		sharedPinLabel: (first: number, count: number, time: string) =>
+			`Notes ${first} to ${first + count - 1}, from ${time}`,
 		pinLabel: (number: number, time: string) => `Note ${number}, at ${time}`,
 		event: (index: number) => `event ${index}`,
 		session: "About the whole session",

@@ -41,14 +41,17 @@ export function Scrubber(): ReactElement {
 	/** Set while a pointer holds the thumb. A run cannot be taken back, so it goes to `aheadUs` only on release. */
 	const drag = useRef<{ aheadUs: number | null } | null>(null);
 	const [aheadUs, setAheadUs] = useState<number | null>(null);
+	const [bandWidthPx, setBandWidthPx] = useState(0);
 	const stepUs = Math.max(1, Math.round(untilUs / stepCount));
 	useEffect(() => {
 		if (canvas.current === null) return;
 		const account = accountFeedOf(run);
 		const created = new ScrubberPainter(run.store, account.store, canvas.current, { showsPlanned });
 		painter.current = created;
+		setBandWidthPx(created.bandWidthPx);
 		const resizeObserver = new ResizeObserver(() => {
 			created.resize();
+			setBandWidthPx(created.bandWidthPx);
 			frameScheduler.wake();
 		});
 		resizeObserver.observe(canvas.current);
@@ -113,7 +116,7 @@ export function Scrubber(): ReactElement {
 				onPointerCancel={endDrag}
 				onPointerMove={({ nativeEvent }) => setHoverText(painter.current?.describeAt(nativeEvent).join("\n") ?? "")}
 			/>
-			<NotePins />
+			<NotePins widthPx={bandWidthPx} />
 		</div>
 	);
 }

@@ -7,7 +7,7 @@ import { computeTicks, xOf } from "../../../../drawing/time-scale.ts";
 import type { Period } from "../../../../shared/health/health.ts";
 import { measureTextWidth, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
-import { centredLayout, type LabelLayout, type LabelledMarks, labelAllMarks } from "../../../parts/fault-marks.ts";
+import { type LabelledMarks, labelAllMarks, startAlignedLayout } from "../../../parts/fault-marks.ts";
 import { type BarMark, endsFault } from "../../../parts/fault-wording.ts";
 import type { Store } from "../../../state/store.ts";
 import { type Palette, readPalette } from "../../../state/theme.ts";
@@ -106,6 +106,11 @@ export class ScrubberPainter implements Drawing {
 		this.#size = scaledCanvasSize(this.#canvas);
 	}
 
+	/** In CSS pixels. */
+	get bandWidthPx(): number {
+		return this.#scale.widthPx * this.#size.scale;
+	}
+
 	get usPerPx(): number {
 		return this.#scale.toUs / Math.max(1, this.#scale.widthPx);
 	}
@@ -194,9 +199,7 @@ export class ScrubberPainter implements Drawing {
 			const marks = listBarMarks(read, options).map((mark) => (this.#hasOwners ? mark : { ...mark, owner: null }));
 			const faults = marks.filter((mark) => !endsFault(mark));
 			const widthUsOf = (text: string): number => (measureTextWidth(text, labelFont) + labelGapPx) * this.usPerPx;
-			const centred = centredLayout(toUs, widthUsOf);
-			// A label begins where its fault does.
-			const layOut: LabelLayout = (text, { fromUs }) => centred(text, { fromUs, toUs: fromUs + widthUsOf(text) });
+			const layOut = startAlignedLayout(toUs, widthUsOf);
 			const labelsOf = (row: Row): readonly LabelledMarks[] =>
 				labelAllMarks(
 					faults.filter(({ owner }) => rowOf(owner) === row),

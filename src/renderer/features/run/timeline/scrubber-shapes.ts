@@ -13,7 +13,7 @@ export interface Row {
 }
 
 export const labRow: Row = { owner: "scenario", textY: 11.5, lineY: 17.5 };
-export const userRow: Row = { owner: "user", textY: 61, lineY: 46.5 };
+export const userRow: Row = { owner: "user", textY: 60.5, lineY: 46.5 };
 /** Faults without an owner, such as worn drives, belong to the lab. */
 export const rowOf = (owner: BarMark["owner"]): Row => (owner === "user" ? userRow : labRow);
 
