@@ -25,10 +25,17 @@ const span = { fromUs: timeUs, toUs: timeUs };
 const flag = z.literal(true).exactOptional();
 const counts = list(count, timelineItemsMax);
 
+const activity = z.discriminatedUnion("kind", [
+	z.strictObject({ kind: z.literal("command"), id: sentence }),
+	z.strictObject({ kind: z.literal("task") }),
+	z.strictObject({ kind: z.literal("takeover"), from: list(nodeIndex, nodesMax) }),
+]);
+
 const nodeChange = z.strictObject({
 	atUs: timeUs,
 	text: sentence,
 	summary: sentence.exactOptional(),
+	activity: activity.exactOptional(),
 	isTroubled: flag,
 	isOverloaded: flag,
 	isLeading: flag,
@@ -85,5 +92,9 @@ export const timelineReply = z.strictObject({
 	outages: list(period, timelineItemsMax),
 	failedChecks: list(z.strictObject({ atUs: timeUs, text: sentence }), timelineItemsMax),
 	points: list(z.never(), 0),
+	actions: list(
+		z.strictObject({ atUs: timeUs, nodes: list(nodeIndex, nodesMax), label: sentence, isRepair: z.boolean() }),
+		timelineItemsMax,
+	),
 	closeUp: closeUp.nullable(),
 });

@@ -159,7 +159,7 @@ function drawVectorClocks(
 		const style = {
 			x: x + 2,
 			y: y + 18,
-			sizePx: 10.5,
+			sizePx: 11,
 			weight: isSelected ? 700 : 550,
 			isMono: true,
 			fill: isSelected ? palette.ink : palette.soft,

@@ -64,7 +64,7 @@ const markColours: { readonly [name in MarkSymbol]: DrawingColour } = {
 /** Radius of the mark for `count` local events. */
 export function localRadiusPx(count: number): number {
 	if (count === 1) return 2.5;
-	return count < 10 ? 6.5 : count < 100 ? 8 : 10;
+	return count < 10 ? 7 : count < 100 ? 9 : 11.5;
 }
 
 export function drawMark({ surface, palette }: Pen, { symbol, x, y, count }: MarkShape, highlight: Highlight): void {
@@ -89,8 +89,8 @@ export function drawMark({ surface, palette }: Pen, { symbol, x, y, count }: Mar
 			surface.circle(x, y, localRadiusPx(count), { ...hollow, widthPx: 1.5 });
 			surface.text(count > 99 ? "99+" : String(count), {
 				x,
-				y: y + 3.3,
-				sizePx: 9.5,
+				y: y + 3.9,
+				sizePx: 11,
 				weight: 650,
 				anchor: "middle",
 				fill: opacity < 1 ? withOpacity(colour, opacity * 2) : colour,

@@ -28,6 +28,7 @@ export function clipData(data: StateTimelineData, range: TimeSpan): StateTimelin
 		bands: data.bands.filter(overlaps),
 		work: data.work && clipWork(data.work),
 		outages: data.outages.filter((outage) => overlaps({ fromUs: outage.fromUs, toUs: outage.endUs })),
+		actions: (data.actions ?? []).filter(({ atUs }) => fromUs <= atUs && atUs <= toUs),
 		failedChecks: data.failedChecks.filter(({ atUs }) => fromUs <= atUs && atUs <= toUs),
 	};
 }

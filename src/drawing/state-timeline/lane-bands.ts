@@ -2,13 +2,13 @@
 
 import { groupAdjacent } from "../../shared/group-by.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
-import { type Look, type Sheet, spanPx } from "./marks.ts";
+import { type Look, type PlacedBand, type Sheet, spanPx } from "./marks.ts";
 import { groupByLook, joinSegments, type Segment } from "./segments.ts";
 import { findSharedWords, shapeOf, type WeightedText } from "./shared-words.ts";
 import type { TimeSpan } from "./timeline-data.ts";
 import { splitInTwo, widestPx } from "./timeline-style.ts";
 
-export interface WordedBand extends TimeSpan {
+export interface WordedBand extends TimeSpan, Pick<PlacedBand, "takenFrom"> {
 	readonly look: Look;
 	/** From the best to the shortest. */
 	readonly wordings: readonly string[];
@@ -31,7 +31,7 @@ const sliverPxMax = 4;
 /** A run of one look is split only if this share of it then has names. */
 const namedRatioMin = 0.5;
 
-function wordBand({ fromUs, toUs, look }: Segment, members: Members, { axis }: Sheet): WordedBand {
+function wordBand({ fromUs, toUs, look, activity }: Segment, members: Members, { axis }: Sheet): WordedBand {
 	const parts = members.flatMap((segments) => {
 		const first = Math.max(0, countUntil(segments, fromUs, (each) => each.fromUs) - 1);
 		const end = countUntil(segments, Math.max(fromUs, toUs - 1), (each) => each.fromUs);
@@ -44,7 +44,8 @@ function wordBand({ fromUs, toUs, look }: Segment, members: Members, { axis }: S
 				weight: spanPx(axis, { fromUs: Math.max(fromUs, segment.fromUs), toUs: Math.min(toUs, segment.toUs) }),
 			}));
 	});
-	return { fromUs, toUs, look, parts, wordings: findSharedWords(parts) };
+	const origin = activity?.kind === "takeover" && look === "takeover" && { takenFrom: activity.from };
+	return { fromUs, toUs, look, parts, wordings: findSharedWords(parts), ...origin };
 }
 
 /** A plain state needs room for all its words, so that changing amounts do not chop a lane up. */
@@ -70,6 +71,8 @@ function splitRun(run: Run, keyOf: (text: string) => string, options: BandOption
 
 function bandRun(run: Run, members: Members, options: BandOptions): readonly WordedBand[] {
 	const word = (piece: Segment): WordedBand => wordBand(piece, members, options);
+	// Each bar lasts exactly as long as its command, and each takeover keeps its origin.
+	if (run[0].look === "command" || run[0].look === "takeover") return run.map(word);
 	const isSharedByAll = (piece: Segment): boolean =>
 		word(piece).wordings[0] === wordBand(piece, [run], options).wordings[0];
 	const exact = splitRun(run, String, options);

@@ -3,6 +3,7 @@
 import { required } from "../../shared/errors.ts";
 import { groupBy } from "../../shared/group-by.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { NodeGroup } from "../../shared/view/outline.ts";
 import type { Look, Sheet } from "./marks.ts";
 import { groupByLook, joinSegments, type Segment } from "./segments.ts";
 import type { CloseUp, StateTimelineData, TimelinePoint } from "./timeline-data.ts";
@@ -13,12 +14,15 @@ export interface LaneGroup {
 	readonly isCounting?: boolean;
 }
 
-export interface GroupingInput extends Pick<Sheet, "plan" | "axis"> {
+export interface GroupingInput extends Pick<Sheet, "plan" | "axis" | "columns"> {
 	readonly data: StateTimelineData;
 	readonly segments: readonly (readonly Segment[])[];
 	readonly points: readonly TimelinePoint[];
 	readonly lanesMax: number;
 	readonly dropsPlainLanes: boolean;
+	readonly foldsEqualLanes: boolean;
+	/** Those of the drawing. Nodes of different ones share a lane only as a last resort. */
+	readonly nodeGroups?: readonly NodeGroup[] | undefined;
 	/** These lanes are kept, and only split. */
 	readonly previous: readonly LaneGroup[];
 }
@@ -43,11 +47,19 @@ function isOnlyWork(node: number, { data, segments }: Pick<GroupingInput, "data"
 	return data.work !== null && data.nodes[node]?.isClient === true && isPlain;
 }
 
-function selectNodes({ plan, data, segments, points, dropsPlainLanes }: GroupingInput): readonly number[] {
+/** -1 for none. As in the drawing, a node belongs to the first group that has it. */
+export const groupIndexOf = (nodeGroups: GroupingInput["nodeGroups"], node: number): number =>
+	nodeGroups?.findIndex(({ nodes }) => nodes.includes(node)) ?? -1;
+
+export const isUnusedSpare = ({ nodes }: StateTimelineData, node: number): boolean =>
+	nodes[node]?.switchedOnUs === null;
+
+function selectNodes({ plan, data, segments, points, dropsPlainLanes, columns }: GroupingInput): readonly number[] {
 	const has = (node: number, test: (segment: Segment) => boolean): boolean => segments[node]?.some(test) === true;
 	const isEventful = (node: number): boolean => has(node, ({ look }) => look !== "plain");
 	const all = [...data.nodes.keys()];
 	const servers = all.filter((node) => !isOnlyWork(node, { data, segments }));
+	if (columns !== undefined && servers.length > 0) return servers.filter((node) => !isUnusedSpare(data, node));
 	if (dropsPlainLanes && servers.some(isEventful)) return servers.filter(isEventful);
 	if (servers.length <= unfoldedLanesMax) return servers.length === 0 ? all : servers;
 	const isTelling = (node: number): boolean =>
@@ -58,12 +70,20 @@ function selectNodes({ plan, data, segments, points, dropsPlainLanes }: Grouping
 }
 
 /** Splits nodes into those with the same services, the same sides of partitions and the same looks at the same times. */
-function splitByHistory(nodes: readonly number[], { plan, axis, data, segments }: GroupingInput): readonly LaneGroup[] {
+function splitByHistory(
+	nodes: readonly number[],
+	{ plan, axis, data, segments, nodeGroups }: GroupingInput,
+): readonly LaneGroup[] {
 	const partitions = data.bands.filter(({ kind }) => kind === "partition");
 	const histories = nodes.map((node) => {
 		const runs = groupByLook(segments[node] ?? []).map(joinSegments);
 		const sides = partitions.map(({ groups }) => groups.findIndex((group) => group.includes(node)));
-		const key = JSON.stringify([kindOf(plan, node), sides, runs.map(({ look }) => look)]);
+		const key = JSON.stringify([
+			kindOf(plan, node),
+			groupIndexOf(nodeGroups, node),
+			sides,
+			runs.map(({ look }) => look),
+		]);
 		return { node, key, edgesPx: runs.map(({ fromUs }) => axis.xOf(fromUs)) };
 	});
 	return groupBy(histories, ({ key }) => key).flatMap((similar) => {
@@ -80,10 +100,14 @@ function splitByHistory(nodes: readonly number[], { plan, axis, data, segments }
 }
 
 /** Turns the kind with the most lanes into one that counts, until few enough are left. Leaders keep their lanes longest. */
-function limitLanes(all: readonly LaneGroup[], { plan, segments, lanesMax }: GroupingInput): readonly LaneGroup[] {
+function limitLanes(
+	all: readonly LaneGroup[],
+	{ plan, segments, lanesMax, nodeGroups }: GroupingInput,
+): readonly LaneGroup[] {
 	const hasLed = ({ nodes }: LaneGroup): boolean =>
 		segments[nodes[0]]?.some(({ look }) => isLeadingLook(look)) === true;
 	const keys: readonly ((group: LaneGroup) => unknown)[] = [
+		(group) => (hasLed(group) ? group : `${kindOf(plan, group.nodes[0])} ${groupIndexOf(nodeGroups, group.nodes[0])}`),
 		(group) => (hasLed(group) ? group : kindOf(plan, group.nodes[0])),
 		(group) => kindOf(plan, group.nodes[0]),
 		hasLed,
@@ -118,6 +142,7 @@ export function chooseLanes(
 }
 
 export function groupLanes(input: GroupingInput): readonly LaneGroup[] {
+	if (!input.foldsEqualLanes) return unfolded(selectNodes(input));
 	const placed = new Set(input.previous.flatMap(({ nodes }) => nodes));
 	const added = selectNodes(input).filter((node) => !placed.has(node));
 	const groups = [

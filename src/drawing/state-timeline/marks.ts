@@ -1,12 +1,13 @@
 /** The marks that a laid-out timeline consists of. They name their colours, so one layout serves both themes. Pure. */
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { Activity } from "../../shared/view/view.ts";
 import type { Box } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import type { DrawingColour } from "../palette.ts";
 import type { Stroke } from "../surface.ts";
 import type { TimeAxis } from "./time-axis.ts";
 import type { TimeSpan } from "./timeline-data.ts";
-import { type MeasureText, textPx } from "./timeline-style.ts";
+import { type MeasureText, textPx, windowTextPx } from "./timeline-style.ts";
 
 /** For the words of programs, whose meaning is unknown. */
 export const shades = ["shade1", "shade2", "shade3"] as const;
@@ -21,6 +22,7 @@ export type Look =
 	| "paused"
 	| "off"
 	| "network"
+	| Activity["kind"]
 	| (typeof shades)[number];
 
 export interface TextMark {
@@ -29,6 +31,7 @@ export interface TextMark {
 	readonly box: Box;
 	readonly anchor: "start" | "middle" | "end";
 	readonly colour: DrawingColour;
+	readonly sizePx: number;
 	readonly isBold: boolean;
 	/** Covers the lines and textures behind it. */
 	readonly hasBackdrop: boolean;
@@ -36,7 +39,7 @@ export interface TextMark {
 
 export type Mark =
 	| TextMark
-	| { readonly kind: "swatch"; readonly look: Look; readonly box: Box }
+	| { readonly kind: "swatch"; readonly look: Look; readonly box: Box; readonly isRounded?: boolean }
 	| { readonly kind: "outline"; readonly box: Box }
 	| { readonly kind: "bars"; readonly boxes: readonly Box[]; readonly colour: DrawingColour; readonly opacity: number }
 	| {
@@ -55,6 +58,8 @@ export interface PlacedBand extends TimeSpan {
 	/** Its longest wording, whether or not that is drawn. */
 	readonly text: string;
 	readonly isLabelled: boolean;
+	/** The nodes whose tasks it has taken over. */
+	readonly takenFrom?: readonly number[];
 }
 
 export interface PlacedLane {
@@ -70,8 +75,21 @@ export interface Sheet {
 	readonly plan: Plan;
 	readonly axis: TimeAxis;
 	readonly widthPx: number;
+	/** For text of the sheet's size. */
 	readonly measure: MeasureText;
+	/** Only the window has them. Its text is also larger than that of print. */
+	readonly columns?: NameColumns | undefined;
 }
+
+/** Left of the plot: the titles of the groups, the nodes' symbols, and their names. */
+export interface NameColumns {
+	readonly titleLeftPx: number;
+	readonly symbolLeftPx: number;
+	readonly nameLeftPx: number;
+}
+
+export const textPxOf = ({ columns }: Pick<Sheet, "columns">): number =>
+	columns === undefined ? textPx : windowTextPx;
 
 /** A part of the picture, across its whole width. */
 export interface Section {
@@ -84,16 +102,17 @@ type TextOptions = Point & Partial<Pick<TextMark, "anchor" | "colour" | "isBold"
 
 const anchorRatios = { start: 0, middle: 0.5, end: 1 } as const;
 
-export function placeText({ measure }: Pick<Sheet, "measure">, text: string, options: TextOptions): TextMark {
+export function placeText(sheet: Pick<Sheet, "measure" | "columns">, text: string, options: TextOptions): TextMark {
 	const { x, y, anchor = "start", colour = "soft", isBold = false, hasBackdrop = false } = options;
-	const widthPx = measure(text, isBold);
+	const widthPx = sheet.measure(text, isBold);
+	const sizePx = textPxOf(sheet);
 	const left = x - widthPx * anchorRatios[anchor];
-	const box = { left, right: left + widthPx, top: y - textPx / 2, bottom: y + textPx / 2 };
-	return { kind: "text", text, box, anchor, colour, isBold, hasBackdrop };
+	const box = { left, right: left + widthPx, top: y - sizePx / 2, bottom: y + sizePx / 2 };
+	return { kind: "text", text, box, anchor, colour, sizePx, isBold, hasBackdrop };
 }
 
 /** Between the names of the rows and the plot. */
-const nameGapPx = 8;
+export const nameGapPx = 8;
 export const marginPx = 2;
 
 export const nameRoomPx = ({ axis }: Sheet): number => axis.leftPx - nameGapPx - marginPx;

@@ -4,6 +4,7 @@ import { required } from "../../shared/errors.ts";
 import { groupAdjacent } from "../../shared/group-by.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
 import { importances } from "../../shared/narration/turning-point.ts";
+import type { Activity } from "../../shared/view/view.ts";
 import type { Band } from "../bands.ts";
 import { bandState } from "../event-timeline/band-labels.ts";
 import { type Look, shades, spanPx } from "./marks.ts";
@@ -18,6 +19,7 @@ export interface Segment extends TimeSpan {
 	readonly summary?: string;
 	readonly hasFault?: boolean;
 	readonly isFilled?: boolean;
+	readonly activity?: Activity | undefined;
 }
 
 /** One segment for a run of them, in the state of the first. */
@@ -27,6 +29,10 @@ export function joinSegments(run: readonly [Segment, ...Segment[]]): Segment {
 
 export const groupByLook = (segments: readonly Segment[]): readonly [Segment, ...Segment[]][] =>
 	groupAdjacent(segments, (a, b) => a.look === b.look);
+
+/** Only a lane of one node draws them, so that they do not keep equal nodes apart. */
+export const withActivityLooks = (segments: readonly Segment[]): readonly Segment[] =>
+	segments.map((each) => (each.look === "plain" && each.activity ? { ...each, look: each.activity.kind } : each));
 
 function lookOf({ isLeading, isTroubled, isOverloaded, shade }: Partial<NodeChange>, hasFault: boolean): Look {
 	const hasTrouble = hasFault || isTroubled || isOverloaded;
@@ -54,6 +60,7 @@ function stateOf(
 		summary: join(summary),
 		hasFault,
 		isFilled: change.isFilled === true,
+		activity: change.activity,
 	};
 }
 

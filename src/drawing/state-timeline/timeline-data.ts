@@ -4,6 +4,7 @@
  */
 import type { Period } from "../../shared/health/health.ts";
 import type { TurningPoint } from "../../shared/narration/turning-point.ts";
+import type { Activity } from "../../shared/view/view.ts";
 import type { Band } from "../bands.ts";
 
 export interface TimeSpan {
@@ -18,6 +19,7 @@ export interface NodeChange {
 	readonly text: string;
 	/** See `Caption.summary`. */
 	readonly summary?: string;
+	readonly activity?: Activity;
 	readonly isTroubled?: true;
 	readonly isOverloaded?: true;
 	/** It acts as the leader, the primary or the active server. */
@@ -73,6 +75,11 @@ export interface TimelinePoint extends TurningPoint {
 	readonly sentence: string;
 }
 
+/** A fault or repair that the user gave. */
+export interface UserAction extends Pick<TurningPoint, "atUs" | "nodes" | "label"> {
+	readonly isRepair: boolean;
+}
+
 /** One message, or several that left together on the same way and had the same fate. */
 export interface TimelineArrow {
 	/** Log index of the first send. */
@@ -120,6 +127,8 @@ export interface StateTimelineData extends TimeSpan {
 	readonly failedChecks: readonly FailedCheck[];
 	/** Those in the range. The layout chooses among them. */
 	readonly points: readonly TimelinePoint[];
+	/** Those in the range, ascending. Only the window draws them. */
+	readonly actions?: readonly UserAction[];
 	/** Null if the range has too many messages to draw, or only routine ones. */
 	readonly closeUp: CloseUp | null;
 }

@@ -6,6 +6,7 @@ import { inflate, isWithin, overlapArea } from "../geometry/boxes.ts";
 import type { NodeChange, StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 import { layOutStateTimeline, type StateTimelineInput, type StateTimelineLayout } from "./timeline-layout.ts";
 import { measurePrintText } from "./timeline-style.ts";
+import { groupGapPx, headerPx } from "./window-frame.ts";
 
 const secondUs = 1_000_000;
 const endUs = 60 * secondUs;
@@ -126,7 +127,7 @@ test("hiding a lane adds none for the clients, but selecting a client does", () 
 test("an early failed check keeps its words when another follows closely", () => {
 	const text = "a confirmed order was lost";
 	const failedChecks = [1, 2, 5].map((seconds) => ({ atUs: seconds * secondUs, text }));
-	expect(textsOf(layOut(idle(1), { failedChecks }, { style: "drawer" })).map((mark) => mark.text)).toContain(text);
+	expect(textsOf(layOut(idle(1), { failedChecks }, { style: "window" })).map((mark) => mark.text)).toContain(text);
 });
 
 test("an outage states its duration only if all of it is drawn", () => {
@@ -134,6 +135,18 @@ test("an outage states its duration only if all of it is drawn", () => {
 	const labelFrom = (fromUs: number) =>
 		textsOf(layOut(idle(1), { work, outages, fromUs })).find(({ text }) => text.includes("outage"))?.text;
 	expect([labelFrom(0), labelFrom(12 * secondUs)]).toEqual(["outage, 9.03 s", "outage"]);
+});
+
+test("the window fills its height, and merges equal nodes only if a lane would get less than 20 pixels", () => {
+	const nodeGroups = [{ id: "a", title: "Rack A", name: "Rack A", nodes: [0, 1], isFolded: false }];
+	for (let count = 3; count < 40; count++) {
+		const layout = layOut(idle(count), { bands: [crash(2, secondUs)] }, { style: "window", nodeGroups });
+		const roomPx = layout.axisTopPx - headerPx - groupGapPx;
+		expect(layout.heightPx).toSatisfy((px: number) => px <= heightPxMax && px > heightPxMax - 3);
+		if (roomPx / count >= 20) expect(layout.lanes).toHaveLength(count);
+		else expect(layout.lanes.map(({ name }) => name)).toEqual(["web-3", `web-4…${count}`, "web-1, 2"]);
+		expect(layout.titles.at(-1)).toMatchObject({ nodes: [0, 1], marks: [{ text: "Rack A" }] });
+	}
 });
 
 const time = fc.integer({ min: 0, max: 600 }).map((tenths) => tenths * 100_000);

@@ -4,7 +4,9 @@
  */
 
 import { required } from "../../shared/errors.ts";
+import { isOneComputer } from "../../shared/plan/node-noun.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { NodeGroup } from "../../shared/view/outline.ts";
 import { isNodeBand } from "../bands.ts";
 import type { Box } from "../geometry/boxes.ts";
 import type { DiagramPin } from "../note-pin.ts";
@@ -13,21 +15,30 @@ import { type ArrowLayout, layOutArrows } from "./close-up/arrow-layout.ts";
 import { closeUpNote } from "./close-up/close-up-note.ts";
 import { stretchedAxis } from "./close-up/stretched-axis.ts";
 import { arrangeNetworkFaults, bandProblems, markSparseRow, outlinePartitions } from "./cluster-rows.ts";
-import { type Density, densities, type TimelineStyle } from "./densities.ts";
+import { type Density, densities, fillRoom, type TimelineStyle, windowDensity, windowPitchPxMin } from "./densities.ts";
 import { layOutAxis, layOutKey, layOutNote } from "./footer.ts";
-import { chooseLanes, groupCloseUpLanes, groupLanes, type LaneGroup } from "./lane-groups.ts";
+import { chooseLanes, groupCloseUpLanes, groupLanes, isUnusedSpare, type LaneGroup } from "./lane-groups.ts";
 import { type MarkedLane, markLane } from "./lane-marks.ts";
-import { type Mark, marginPx, type PlacedLane, type Section, type Sheet } from "./marks.ts";
+import { type Mark, marginPx, type PlacedLane, type Section, type Sheet, textPxOf } from "./marks.ts";
 import { nameNodes } from "./node-names.ts";
 import { pinRowPx } from "./pin-row.ts";
 import { choosePoints, distinctPoints } from "./point-choice.ts";
 import { badgeRowPx, layOutPointList, type NumberedPoint, numberPoints, placeBadges } from "./point-marks.ts";
 import { segmentNodes } from "./segments.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
-import { linearAxis, type TimeAxis } from "./time-axis.ts";
+import { linearAxis } from "./time-axis.ts";
 import type { StateTimelineData, TimelinePoint, TimeSpan } from "./timeline-data.ts";
-import { linePx, type MeasureText } from "./timeline-style.ts";
-import { layOutWork, showsWork } from "./work-rows.ts";
+import { linePx, type MeasureText, textPx } from "./timeline-style.ts";
+import {
+	type GroupTitle,
+	groupGapPx,
+	groupIndexOfLane,
+	headerPx,
+	measureColumns,
+	placeGrid,
+	placeGroups,
+} from "./window-frame.ts";
+import { layOutWork, showsWork, sumCounts } from "./work-rows.ts";
 
 export interface StateTimelineInput {
 	readonly plan: Plan;
@@ -42,6 +53,8 @@ export interface StateTimelineInput {
 	readonly nodes?: readonly number[] | undefined;
 	/** Those of an earlier layout. They are kept, and only split or added to. */
 	readonly groups?: readonly LaneGroup[] | undefined;
+	/** The drawing's groups, by which the window arranges its lanes. */
+	readonly nodeGroups?: readonly NodeGroup[] | undefined;
 	/** Of the user's notes, ascending. */
 	readonly pins?: readonly DiagramPin[] | undefined;
 	/** Leaves room for a heading. */
@@ -52,11 +65,13 @@ export interface StateTimelineInput {
 	readonly causesUs?: readonly number[] | undefined;
 }
 
-export interface StateTimelineLayout extends Pick<StateTimelineInput, "plan" | "data"> {
+export interface StateTimelineLayout extends Sheet, Pick<StateTimelineInput, "data"> {
 	/** Above the limit if even the most compact form does not fit. */
 	readonly heightPx: number;
-	readonly axis: TimeAxis;
 	readonly axisTopPx: number;
+	/** They are not among the marks, because their colour depends on the time of the cursor. */
+	readonly titles: readonly GroupTitle[];
+	readonly workRowCount: number;
 	readonly groups: readonly LaneGroup[];
 	/** With the rows of the network and the cluster. */
 	readonly lanes: readonly PlacedLane[];
@@ -64,7 +79,7 @@ export interface StateTimelineLayout extends Pick<StateTimelineInput, "plan" | "
 	readonly points: readonly NumberedPoint[];
 	/** Those in the range. */
 	readonly pins: readonly DiagramPin[];
-	/** Says what is left out. The drawer's style does not draw it. */
+	/** Says what is left out. The window's style does not draw it. */
 	readonly note: string;
 	/** Everything but the arrows, from back to front. */
 	readonly marks: readonly Mark[];
@@ -75,7 +90,10 @@ export const plotMarginsPx = { left: 112, right: 8 } as const;
 const closeUpLanePx = 15;
 const closeUpPointsMax = 4;
 const sparseRowPxMax = 17;
+const sparseGapPx = 4;
 const sectionGapPx = 5;
+const windowMarginPx = 12;
+const foldedLanesMin = 4;
 const noteNamesCharsMax = 70;
 
 interface Attempt extends StateTimelineInput, Sheet {
@@ -84,22 +102,25 @@ interface Attempt extends StateTimelineInput, Sheet {
 	readonly points: readonly NumberedPoint[];
 }
 
-interface LaneSection extends Section, Pick<StateTimelineLayout, "groups" | "arrows"> {
+interface LaneSection extends Section, Pick<StateTimelineLayout, "groups" | "arrows" | "titles"> {
 	readonly rows: readonly MarkedLane[];
 	readonly undrawnFaultCount: number;
 }
 
 function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
-	const { plan, data, axis, density, nodes, measure, groups: previous = [] } = attempt;
+	const { plan, data, axis, density, nodes, measure, columns, nodeGroups, groups: previous = [] } = attempt;
 	const { closeUp } = data;
 	const segments = segmentNodes(data, axis);
 	const dropsPlainLanes = density.dropsPlainLanes && nodes === undefined;
 	const grouping = { ...attempt, ...density, dropsPlainLanes, segments, previous };
 	const automatic = closeUp === null ? groupLanes(grouping) : groupCloseUpLanes(closeUp, grouping);
-	const groups = nodes === undefined ? automatic : chooseLanes(nodes, automatic, plan);
+	const chosen = nodes === undefined ? automatic : chooseLanes(nodes, automatic, plan);
+	const isReordered = nodes?.some((node, i) => node < (nodes[i - 1] ?? 0)) === true;
+	const indexOf = (group: LaneGroup | undefined): number => (group ? groupIndexOfLane(nodeGroups, group) : -1);
+	const groups = isReordered ? chosen : chosen.toSorted((a, b) => indexOf(a) - indexOf(b));
 
 	let bottomPx = topPx;
-	const takeRow = (heightPx: number, gapPx = density.gapPx): Box => {
+	const takeRow = (heightPx: number, gapPx = columns === undefined ? density.gapPx : sparseGapPx): Box => {
 		const top = bottomPx;
 		bottomPx += heightPx + gapPx;
 		return { left: axis.leftPx, right: axis.rightPx, top, bottom: top + heightPx };
@@ -108,13 +129,19 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 	const network = arrangeNetworkFaults(data, plan, density.networkRowsMax);
 	const networkRows = network.rows.map((bands) => markSparseRow(attempt, bands, takeRow(sparseRowPx)));
 
-	const lanePx = closeUp === null ? density.lanePx : Math.min(density.lanePx, closeUpLanePx);
+	const lanePx = closeUp === null || columns !== undefined ? density.lanePx : Math.min(density.lanePx, closeUpLanePx);
 	const gapPx = closeUp === null ? density.gapPx : density.arrowGapPx;
 	const lanesTopPx = bottomPx;
-	const places = groups.map((group, i) => ({
-		group,
-		box: takeRow(lanePx, i < groups.length - 1 ? gapPx : density.gapPx),
-	}));
+	// The window's gaps can be wide, so they are shared between both sides of a lane.
+	const leadPx = columns === undefined ? 0 : density.gapPx / 2;
+	bottomPx += leadPx;
+	const places = groups.map((group, i) => {
+		const next = groups[i + 1];
+		const belowPx =
+			next === undefined ? density.gapPx - leadPx : gapPx + (indexOf(next) === indexOf(group) ? 0 : groupGapPx);
+		return { group, box: takeRow(lanePx, belowPx) };
+	});
+	const frame = columns === undefined ? null : placeGroups(attempt, nodeGroups, places);
 	const arrows = layOutArrows({
 		arrows: closeUp?.arrows ?? [],
 		axis,
@@ -122,7 +149,7 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 		laneOf: (node) => places.find(({ group }) => group.nodes.includes(node))?.box,
 		obstacles: places.map(({ box }) => box),
 		bounds: { left: axis.leftPx - sectionGapPx, right: attempt.widthPx, top: lanesTopPx, bottom: bottomPx },
-		measure,
+		measure: (text, isBold) => (measure(text, isBold) * textPx) / textPxOf(attempt),
 	});
 	const outlines = outlinePartitions(attempt, data, places);
 	const edges = outlines.flatMap(({ left, right, top, bottom }) =>
@@ -141,8 +168,13 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 		rows,
 		arrows,
 		bottomPx,
-		groups: closeUp === null && nodes === undefined ? groups : previous,
-		marks: [...rows.flatMap(({ marks }) => marks), ...outlines.map((box): Mark => ({ kind: "outline", box }))],
+		titles: frame?.titles ?? [],
+		groups: closeUp === null && nodes === undefined && density.foldsEqualLanes ? groups : previous,
+		marks: [
+			...(frame === null ? [] : [frame.lines]),
+			...rows.flatMap(({ marks }) => marks),
+			...outlines.map((box): Mark => ({ kind: "outline", box })),
+		],
 		undrawnFaultCount: network.omittedCount + data.bandsOmitted,
 	};
 }
@@ -152,13 +184,14 @@ function writeNote(
 	{ rows, arrows, undrawnFaultCount }: LaneSection,
 ): string {
 	const drawn = new Set(rows.flatMap(({ lane }) => lane.nodes));
-	const absent = data.nodes.flatMap(({ isClient }, node) => (isClient || drawn.has(node) ? [] : [node]));
+	const needsNoLane = (node: number): boolean => drawn.has(node) || (style === "window" && isUnusedSpare(data, node));
+	const absent = data.nodes.flatMap(({ isClient }, node) => (isClient || needsNoLane(node) ? [] : [node]));
 	const names =
 		nameNodes(plan, absent).find((text) => text.length <= noteNamesCharsMax) ?? strings.nodeCount(absent.length, plan);
 	const isComplete = nodes === undefined && data.bandsOmitted === 0;
 	const countFaults = (all: readonly TimelinePoint[]): number =>
 		all.reduce((sum, { tone, count }) => sum + (tone === "fault" ? count : 0), 0);
-	const unlistedCount = style === "drawer" ? 0 : countFaults(distinctPoints(data.points)) - countFaults(points);
+	const unlistedCount = style === "window" ? 0 : countFaults(distinctPoints(data.points)) - countFaults(points);
 	const sentences = [
 		data.closeUp !== null && closeUpNote(data, arrows),
 		absent.length > 0 &&
@@ -195,22 +228,32 @@ function prepareAttempt(input: StateTimelineInput, density: Density): Attempt {
 	// The numbers belong to the notes, if there are any.
 	const isLettered = style === "report" || (input.pins ?? []).length > 0;
 	const points = numberPoints(choosePoints(data, { countMax: pointsMax, isCloseUp, causesUs }), isLettered);
-	const edges = { leftPx: plotMarginsPx.left, rightPx: widthPx - plotMarginsPx.right };
+	const columns = style === "window" ? measureColumns(input.plan, input.nodeGroups, input.measure) : undefined;
+	const edges =
+		columns === undefined
+			? { leftPx: plotMarginsPx.left, rightPx: widthPx - plotMarginsPx.right }
+			: { leftPx: columns.plotLeftPx, rightPx: widthPx - windowMarginPx };
 	const momentsUs = points.map(({ atUs }) => atUs);
-	const axis = isCloseUp && style !== "drawer" ? stretchedAxis(data, edges, momentsUs) : linearAxis(range, edges);
-	return { ...input, density, points, pins, axis };
+	const axis = isCloseUp && style !== "window" ? stretchedAxis(data, edges, momentsUs) : linearAxis(range, edges);
+	return { ...input, density, points, pins, axis, columns };
+}
+
+/** In the window, the laptop's own lane shows the commands of the one computer, so they need rows only if some went wrong. */
+function hasWorkRows({ plan, data, style }: Attempt): boolean {
+	const isUntroubled = data.outages.length === 0 && sumCounts(data.work?.failed ?? []) === 0;
+	return showsWork(data) && !(style === "window" && isUntroubled && isOneComputer(plan));
 }
 
 function layOut(attempt: Attempt): StateTimelineLayout {
-	const { plan, data, axis, points, pins, density, topPx = 0 } = attempt;
-	const isDrawer = attempt.style === "drawer";
-	const section = layOutLanes(attempt, topPx + (points.length > 0 ? badgeRowPx : 2 * marginPx));
+	const { plan, data, axis, points, pins, density, widthPx, measure, columns, topPx = 0 } = attempt;
+	const isWindow = attempt.style === "window";
+	const section = layOutLanes(attempt, isWindow ? headerPx : topPx + (points.length > 0 ? badgeRowPx : 2 * marginPx));
 	const lanes = section.rows.map(({ lane }) => lane);
-	const work = layOutWork(attempt, showsWork(data) ? data : { ...data, work: null }, {
+	const work = layOutWork(attempt, hasWorkRows(attempt) ? data : { ...data, work: null }, {
 		topPx: section.bottomPx,
 		rowPx: density.workRowPx,
-		checkRowsMax: isDrawer ? 1 : data.failedChecks.length,
-		hasTotals: !isDrawer,
+		checkRowsMax: isWindow ? 1 : data.failedChecks.length,
+		hasTotals: !isWindow,
 	});
 	const axisTopPx = work.bottomPx + (axis.silences.length > 0 ? linePx + 1 : 0) + (pins.length > 0 ? pinRowPx : 0);
 	const scale = layOutAxis(attempt, axisTopPx);
@@ -219,17 +262,27 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 		bottomPx: axisTopPx,
 		targetOf: (point) => findLane(point, data, lanes)?.box.top,
 	});
-	const list = layOutPointList(attempt, points, data, scale.bottomPx + (isDrawer ? 0 : sectionGapPx));
-	const key = layOutKey(attempt, isDrawer ? [] : section.rows.flatMap(({ unlabelled }) => unlabelled), list.bottomPx);
+	const list = layOutPointList(attempt, points, data, scale.bottomPx + (isWindow ? 0 : sectionGapPx));
+	const key = layOutKey(attempt, isWindow ? [] : section.rows.flatMap(({ unlabelled }) => unlabelled), list.bottomPx);
 	const note = writeNote(attempt, section);
-	const footnote = layOutNote(attempt, isDrawer ? "" : note, key.bottomPx);
-	const marks = [leaders, ...[section, work, scale, list, key, footnote].flatMap((each) => each.marks), ...badges];
-	const { groups, arrows } = section;
+	const footnote = layOutNote(attempt, isWindow ? "" : note, key.bottomPx);
+	const marks = [
+		...(isWindow ? [placeGrid(attempt, axisTopPx)] : []),
+		leaders,
+		...[section, work, scale, list, key, footnote].flatMap((each) => each.marks),
+		...badges,
+	];
+	const { groups, arrows, titles } = section;
 	return {
 		plan,
 		data,
 		axis,
+		widthPx,
+		measure,
+		columns,
 		axisTopPx,
+		titles,
+		workRowCount: Math.round((work.bottomPx - section.bottomPx) / density.workRowPx),
 		groups,
 		lanes,
 		arrows,
@@ -241,8 +294,32 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 	};
 }
 
+/** Gives each node a lane if they all fit, merges no more lanes than it must, and then fills the height. */
+function layOutForWindow(input: StateTimelineInput): StateTimelineLayout {
+	const { data, heightPxMax, nodes } = input;
+	const isCloseUp = data.closeUp !== null;
+	const canFold = !isCloseUp && nodes === undefined;
+	const countLanes = ({ lanes }: StateTimelineLayout): number => lanes.filter((lane) => lane.nodes.length > 0).length;
+	const roomCount = Math.max(foldedLanesMin, Math.floor(heightPxMax / windowPitchPxMin));
+	const serverCount = data.nodes.filter(({ isClient }, node) => !isClient && !isUnusedSpare(data, node)).length;
+	const folded = (lanesMax: number): Density => ({ ...windowDensity, foldsEqualLanes: true, lanesMax });
+	let density = canFold && serverCount > roomCount ? folded(roomCount) : windowDensity;
+	let layout = layOut(prepareAttempt(input, density));
+	if (canFold && layout.heightPx > heightPxMax) {
+		const excessCount = Math.ceil((layout.heightPx - heightPxMax) / windowPitchPxMin);
+		density = folded(Math.max(foldedLanesMin, countLanes(layout) - excessCount));
+		layout = layOut(prepareAttempt(input, density));
+	}
+	// The heights are rounded up.
+	const sparePx = Math.floor(heightPxMax) - layout.heightPx - 1;
+	if (sparePx <= 0) return layout;
+	const room = { sparePx, laneCount: countLanes(layout), workRowCount: layout.workRowCount, isCloseUp };
+	return layOut(prepareAttempt(input, fillRoom(density, room)));
+}
+
 export function layOutStateTimeline(input: StateTimelineInput): StateTimelineLayout {
 	const data = clipData(input.data, input.range ?? input.data);
+	if (input.style === "window") return layOutForWindow({ ...input, data });
 	let layout: StateTimelineLayout | undefined;
 	for (const density of densities[input.style]) {
 		layout = layOut(prepareAttempt({ ...input, data }, density));

@@ -8,7 +8,6 @@ import { paintArrows } from "./close-up/arrow-painter.ts";
 import type { Look, Mark, TextMark } from "./marks.ts";
 import { paintPins } from "./pin-row.ts";
 import type { StateTimelineLayout } from "./timeline-layout.ts";
-import { textPx } from "./timeline-style.ts";
 
 interface LookStyle {
 	readonly fill: DrawingColour;
@@ -26,13 +25,17 @@ const lookStyles: { readonly [look in Look]: LookStyle } = {
 	paused: { fill: "surface", opacity: 1, stroke: "soft" },
 	off: { fill: "surface", opacity: 1 },
 	network: { fill: "surface", opacity: 1 },
+	command: { fill: "message", opacity: 1 },
+	task: { fill: "message", opacity: 0.38 },
+	takeover: { fill: "message", opacity: 0.38 },
 	shade1: { fill: "message", opacity: 0.16, stroke: "message" },
 	shade2: { fill: "surface", opacity: 1, stroke: "message" },
 	shade3: { fill: "message", opacity: 0.4, stroke: "message" },
 };
 
-/** From the middle of a row of text. */
-const baselinePx = 0.35 * textPx;
+/** From the middle of a row of text, relative to its size. */
+const baselineRatio = 0.35;
+const cornerPx = 3;
 const backdropPx = 3;
 const dotPx = 1.3;
 const dotPitchPx = 4;
@@ -48,6 +51,7 @@ function paintTexture(surface: Surface, look: Look, box: Box, palette: DrawingPa
 	const { left, right, top, bottom } = box;
 	const across = (y: number): Stroke => [left, y, right, y];
 	if (look === "network") paintOutline(surface, box, palette);
+	if (look === "takeover") surface.rect(areaOf({ ...box, top: (top + bottom) / 2 }, 0), { fill: palette.accent });
 	if (look === "off") surface.rect(areaOf(box, 0), { stroke: palette.faint, widthPx: 1, dash: [3, 3] });
 	if (look === "down") surface.lines(hatchStrokes(areaOf(box, 0)), { stroke: palette.bad, widthPx: 1 });
 	if (look === "paused") {
@@ -65,9 +69,13 @@ function paintTexture(surface: Surface, look: Look, box: Box, palette: DrawingPa
 		});
 }
 
-function paintSwatch(surface: Surface, look: Look, box: Box, palette: DrawingPalette): void {
+function paintSwatch(
+	surface: Surface,
+	{ look, box, isRounded }: Extract<Mark, { kind: "swatch" }>,
+	palette: DrawingPalette,
+): void {
 	const { fill, opacity, stroke } = lookStyles[look];
-	const area = areaOf(box, 0);
+	const area = areaOf(box, isRounded ? Math.min(cornerPx, (box.right - box.left) / 2) : 0);
 	if (opacity < 1) surface.rect(area, { fill: palette.surface });
 	surface.rect(area, {
 		fill: palette[fill],
@@ -79,7 +87,7 @@ function paintSwatch(surface: Surface, look: Look, box: Box, palette: DrawingPal
 
 function paintText(
 	surface: Surface,
-	{ text, box, anchor, colour, isBold, hasBackdrop }: TextMark,
+	{ text, box, anchor, colour, sizePx, isBold, hasBackdrop }: TextMark,
 	palette: DrawingPalette,
 ): void {
 	const centre = centreOf(box);
@@ -90,8 +98,8 @@ function paintText(
 	const x = { start: box.left, middle: centre.x, end: box.right }[anchor];
 	surface.text(text, {
 		x,
-		y: centre.y + baselinePx,
-		sizePx: textPx,
+		y: centre.y + baselineRatio * sizePx,
+		sizePx,
 		fill: palette[colour],
 		anchor,
 		...(isBold && { weight: 700 }),
@@ -104,7 +112,7 @@ function paintMark(surface: Surface, mark: Mark, palette: DrawingPalette): void 
 			paintText(surface, mark, palette);
 			return;
 		case "swatch":
-			paintSwatch(surface, mark.look, mark.box, palette);
+			paintSwatch(surface, mark, palette);
 			return;
 		case "outline":
 			paintOutline(surface, mark.box, palette);

@@ -2,9 +2,10 @@
 import { estimateWidth, fonts } from "../text/fonts.ts";
 
 export const textPx = 11;
+export const windowTextPx = 13;
 export const linePx = 13;
 
-/** The width of a text of size `textPx`. */
+/** The width of a text of size `textPx`, or in the window `windowTextPx`. */
 export type MeasureText = (text: string, isBold?: boolean) => number;
 
 export const measurePrintText: MeasureText = (text, isBold = false) =>

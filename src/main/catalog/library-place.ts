@@ -21,7 +21,7 @@ import { endOutage, hasOutage, readOutage } from "./outage-file.ts";
 /** The home library can be any folder named Quorate, such as the program's own, so only these entries count. */
 const workPattern =
 	/\.quorate(-wal|-journal)?$|^(labs|lessons|code|\.(progress.*|courses|assignments|course-plans|marking|drafts))$/i;
-const viewFolders = [".layouts", ".positions", ".origins", ".exports", ".owners", ".batches", ".trash"];
+const viewFolders = [".layouts", ".positions", ".origins", ".owners", ".batches", ".trash"];
 const incompleteCopy = ".copying";
 const completeCopy = ".copied";
 const manualPage = "docs/teachers/install.md#school-computers";

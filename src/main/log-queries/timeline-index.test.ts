@@ -12,34 +12,34 @@ test("a growing run folds each event once, and gives the timeline of a single re
 	const run = new TimelineRun(plan);
 	const { kernel } = run.recording;
 	const apply = vi.spyOn(Projection.prototype, "apply");
-	for (const atUs of [0, 1, 5_000_000, 5_568_121, 5_568_122, 9_000_000]) await run.advance(atUs).inDrawer();
+	for (const atUs of [0, 1, 5_000_000, 5_568_121, 5_568_122, 9_000_000]) await run.advance(atUs).inWindow();
 	kernel.command("crash server-1 for 2s", 9_000_000);
-	const grown = await run.advance(14_000_000).inDrawer();
+	const grown = await run.advance(14_000_000).inWindow();
 	expect(apply).toHaveBeenCalledTimes(kernel.log.eventCount);
 	expect(grown.bands).toContainEqual(expect.objectContaining({ kind: "down", fromUs: 9_000_000 }));
-	expect(grown).toEqual(await run.forget().inDrawer());
+	expect(grown).toEqual(await run.forget().inWindow());
 	run.finish();
 });
 
 test("cancelled and interleaved queries give the timeline of a single read", async () => {
 	const run = new TimelineRun(plan).finish();
-	const expected = await run.inDrawer();
-	await expect(run.forget().inDrawer(undefined, () => Promise.reject(new Error("cancelled")))).rejects.toThrow();
-	expect(await run.inDrawer()).toEqual(expected);
-	expect(await Promise.all([run.forget().inDrawer(), run.inDrawer()])).toEqual([expected, expected]);
+	const expected = await run.inWindow();
+	await expect(run.forget().inWindow(undefined, () => Promise.reject(new Error("cancelled")))).rejects.toThrow();
+	expect(await run.inWindow()).toEqual(expected);
+	expect(await Promise.all([run.forget().inWindow(), run.inWindow()])).toEqual([expected, expected]);
 });
 
 test("a range at the largest time is not empty, and ends at a valid time", async () => {
-	const data = await new TimelineRun(labPlan("ping")).finish().inDrawer({ fromUs: usMax, toUs: usMax });
+	const data = await new TimelineRun(labPlan("ping")).finish().inWindow({ fromUs: usMax, toUs: usMax });
 	expect([data.fromUs, data.toUs]).toEqual([usMax - 1, usMax]);
 });
 
 test("a close-up starts from a checkpoint, and has the states and arrows of its export", async () => {
 	const run = new TimelineRun(labPlan("split-brain", { story: ["20s crash server-1"] })).finish();
-	await run.inDrawer({ fromUs: 23_000_000, toUs: 30_000_000 });
+	await run.inWindow({ fromUs: 23_000_000, toUs: 30_000_000 });
 	const range = { fromUs: 19_900_000, toUs: 20_900_000 };
 	const apply = vi.spyOn(Projection.prototype, "apply");
-	const data = await run.inDrawer(range);
+	const data = await run.inWindow(range);
 	expect(apply.mock.calls.length).toBeLessThan(run.session.head().eventCount / 2);
 	expect(data.closeUp).not.toBeNull();
 	expect(data).toEqual({ ...run.exported(range), points: [] });

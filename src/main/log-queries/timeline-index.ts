@@ -9,6 +9,7 @@ import { ProgramStates } from "../timeline/program-states.ts";
 import { assembleTimeline } from "../timeline/read-state-timeline.ts";
 import { timesOfGrowingRun, timesOfRange } from "../timeline/sample-times.ts";
 import { type SampledStates, StateSampler } from "../timeline/state-sampler.ts";
+import { readActions } from "../timeline/timeline-account.ts";
 import { reachedRange, readFrame } from "../timeline/timeline-frame.ts";
 import type { Sliced, TimelineLog } from "../timeline/timeline-source.ts";
 import type { AccountIndex } from "./account-index.ts";
@@ -87,7 +88,7 @@ export class TimelineIndex {
 		const sampled = await runSliced(this.#sample(context, log, frame), context);
 		await runSliced(this.#programs.catchUp(log), context);
 		const parts = { ...sampled, account, bands: density.bands, programs: this.#programs };
-		return { ...assembleTimeline(log, frame, parts), points: [] };
+		return { ...assembleTimeline(log, frame, parts), points: [], actions: readActions(log, account, frame) };
 	}
 
 	/** Releases the programs' sandboxes. */

@@ -2,7 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
-import yauzl, { type Entry, type ZipFile } from "yauzl";
+import yauzl, { type Entry } from "yauzl";
 
 export interface ArchiveEntry {
 	readonly name: string;
@@ -22,12 +22,6 @@ function decodeEntryName({ generalPurposeBitFlag, fileNameRaw, extraFields }: En
 		extraFields,
 		false,
 	);
-}
-
-async function listEntries(zip: ZipFile): Promise<readonly Entry[]> {
-	const entries: Entry[] = [];
-	for await (const entry of zip.eachEntry()) entries.push(entry);
-	return entries;
 }
 
 /** Replaces the words of the ZIP library. The errors of the system, such as a full disk, stay. */
@@ -57,7 +51,7 @@ export async function withArchive<Result>(
 		if (zip.entryCount > entriesMax)
 			throw new Error(`it has ${zip.entryCount} entries, and the limit is ${entriesMax}`);
 		const entries: ArchiveEntry[] = [];
-		for (const entry of await listEntries(zip).catch(rethrowAsDamage)) {
+		for (const entry of await Array.fromAsync(zip.eachEntry()).catch(rethrowAsDamage)) {
 			const name = decodeEntryName(entry);
 			const extract = async (target: string): Promise<void> => {
 				if (entry.isEncrypted()) throw new Error("it needs a password");

@@ -74,7 +74,10 @@ export class Sockets {
 
 	#addLink(streamId: string | null, { isGuest }: { readonly isGuest: boolean }): PageLink {
 		if (this.#links.size >= linksMax)
-			[...this.#links.values()].find(({ hasSocket }) => !hasSocket)?.end(closeCodes.streamUnknown);
+			this.#links
+				.values()
+				.find(({ hasSocket }) => !hasSocket)
+				?.end(closeCodes.streamUnknown);
 		const id = streamId ?? randomUUID();
 		const onEnd = (): void => void this.#links.delete(id);
 		const link = new PageLink({ service: this.#service, isGuest, isResumable: streamId !== null, onEnd });

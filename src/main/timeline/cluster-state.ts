@@ -20,8 +20,12 @@ export interface ClusterState {
 const textCharsMax = 200;
 const laneFields = ["text", "summary", "isTroubled", "isOverloaded", "isLeading", "term", "isFilled", "shade"] as const;
 
+/** The id of the command that the node runs. */
+export const commandOf = (lane: LaneState | undefined): string | undefined =>
+	lane?.activity?.kind === "command" ? lane.activity.id : undefined;
+
 export function isSameLaneState(a: LaneState, b: LaneState | undefined): boolean {
-	return a === b || laneFields.every((field) => a[field] === b?.[field]);
+	return a === b || (laneFields.every((field) => a[field] === b?.[field]) && commandOf(a) === commandOf(b));
 }
 
 /** The leaders, each with its term if it has one. */
@@ -48,12 +52,13 @@ export function readClusterState(sample: ClusterSample): ClusterState {
 	const { byNode, problem = "", filled } = readNodeStates(sample, captionsByName);
 	const leaders = readLeaders(sample);
 	const nodes = sample.cluster.nodes.map((_, node): LaneState => {
-		const { text = "", tone, summary } = byNode.get(node) ?? {};
+		const { text = "", tone, summary, activity } = byNode.get(node) ?? {};
 		const term = leaders.get(node);
 		return {
 			text: oneLine(text, textCharsMax),
 			...(summary !== undefined && { summary: oneLine(summary, textCharsMax) }),
 			...((tone === "warning" || tone === "bad") && { isTroubled: true }),
+			...(activity !== undefined && { activity }),
 			...(leaders.has(node) && { isLeading: true }),
 			...(term !== undefined && { term }),
 			...(filled.includes(node) && { isFilled: true }),

@@ -47,9 +47,9 @@ test("a Python program shows the field with the fewest values, in Python's spell
 
 test("the drawer follows a live program through a user's crash", async () => {
 	const run = new TimelineRun(planOf(script));
-	expect(wordsOf(await run.advance(1_500_000).inDrawer())).toEqual(["0.0 red", "1.0 green"]);
+	expect(wordsOf(await run.advance(1_500_000).inWindow())).toEqual(["0.0 red", "1.0 green"]);
 	run.recording.kernel.command("crash a for 500ms", 1_500_000);
-	expect(wordsOf(await run.advance(3_400_000).inDrawer())).toEqual(["0.0 red", "1.0 green", "2.1 red", "3.1 green"]);
+	expect(wordsOf(await run.advance(3_400_000).inWindow())).toEqual(["0.0 red", "1.0 green", "2.1 red", "3.1 green"]);
 	run.finish();
 });
 

@@ -2,6 +2,8 @@
  * When a timeline samples the cluster: on a grid, and exactly at the events that begin or end a state which may be
  * shorter than a step of the grid. The times depend only on the log, however it is divided into queries.
  */
+import { captionsForPlan } from "../../drawing/run-captions.ts";
+import { captionsByName } from "../../os/profiles.ts";
 import { faultEvents } from "../../shared/command/fault-events.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { bodyOf, kindId } from "../../shared/events/event-record.ts";
@@ -9,6 +11,7 @@ import type { EventKind } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { leaderRoleByFact } from "../../shared/plan/leader-facts.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { ActivityEdgeTest } from "../../shared/view/view.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { factNameOf } from "./cluster-sampler.ts";
@@ -35,12 +38,16 @@ const creditMax = 64;
 /** Ordinary facts leave this much for changes of role and turning points. */
 const reservedCredit = 24;
 
+const fieldsOf = ({ words, start }: StoredEvent) => asMap(decodeOrNull(bodyOf(words, start)));
+
 export class SampleSchedule {
 	/** Infinite after the last sample. */
 	nextUs: number;
 	readonly #times: SampleTimes;
 	/** By name index; see `leaderRoleByFact`. */
 	readonly #leaderRoles: readonly (string | null | undefined)[];
+	readonly #names: Plan["names"];
+	readonly #activityEdges: ReadonlyMap<string, ActivityEdgeTest>;
 	/** The latest ones, by node and name. */
 	readonly #claims: readonly Map<number, RoleClaim>[];
 	/** Descending. */
@@ -54,6 +61,10 @@ export class SampleSchedule {
 		this.nextUs = times.fromUs;
 		this.#times = times;
 		this.#leaderRoles = plan.names.map((name) => leaderRoleByFact.get(name));
+		this.#names = plan.names;
+		this.#activityEdges = new Map(
+			captionsForPlan(plan, captionsByName).flatMap(({ activityEdges = [] }) => [...activityEdges]),
+		);
 		this.#claims = plan.nodes.map(() => new Map());
 		this.#exactUs = (times.exactUs ?? []).toSorted((a, b) => b - a);
 		this.#gridUs = times.fromUs;
@@ -105,9 +116,11 @@ export class SampleSchedule {
 		const leaderRole = this.#leaderRoles[name];
 		const claims = this.#claims[nodeOf(event)];
 		const atUs = atUsOf(event);
-		if (atUs <= this.#alertUntilUs && this.#credit > reservedCredit) this.suggest(atUs);
+		const edge = this.#activityEdges.get(this.#names[name] ?? "")?.(fieldsOf(event));
+		if (edge === "required" && this.#isNew(atUs)) this.nextUs = atUs;
+		if ((edge === "optional" || atUs <= this.#alertUntilUs) && this.#credit > reservedCredit) this.suggest(atUs);
 		if (leaderRole === undefined || claims === undefined || atUs < this.#times.fromUs) return;
-		const { role, epoch, term = epoch } = asMap(decodeOrNull(bodyOf(event.words, event.start)));
+		const { role, epoch, term = epoch } = fieldsOf(event);
 		const previous = claims.get(name);
 		const isElectionWin = leaderRole === null;
 		if (!isElectionWin && previous !== undefined && previous.role === role && previous.term === term) return;

@@ -2,11 +2,14 @@
  * The sampled states of a cluster, in bounded memory. A long list is thinned by dropping states of the whole cluster,
  * never those of single nodes, so that two nodes lead at once only if they really did.
  */
-import { type ClusterState, isSameLaneState } from "./cluster-state.ts";
+import { type ClusterState, commandOf, isSameLaneState } from "./cluster-state.ts";
 
 export const statesMax = 2_400;
 /** Each keeps at most five states. */
 const thinnedPeriods = 300;
+
+/** The latest states in which a command begins or ends survive thinning, so that its bar keeps its length. */
+const commandEdgesMax = 8_000;
 
 const leaderCount = ({ nodes }: ClusterState): number => nodes.filter(({ isLeading }) => isLeading).length;
 
@@ -21,6 +24,7 @@ function notableStates(period: readonly ClusterState[]): readonly ClusterState[]
 
 export class StateList {
 	#items: ClusterState[] = [];
+	#lengthMax = statesMax;
 
 	/** Ascending. */
 	get items(): readonly ClusterState[] {
@@ -36,7 +40,7 @@ export class StateList {
 		});
 		if (last?.problem === state.problem && nodes.every((lane, node) => lane === last.nodes[node])) return;
 		this.#items.push({ ...state, nodes });
-		if (this.#items.length > statesMax) this.#thin(state.atUs);
+		if (this.#items.length > this.#lengthMax) this.#thin(state.atUs);
 	}
 
 	#thin(lastUs: number): void {
@@ -44,6 +48,13 @@ export class StateList {
 		if (first === undefined) return;
 		const periodUs = Math.max(1, lastUs - first.atUs) / thinnedPeriods;
 		const periods = Map.groupBy(others, ({ atUs }) => Math.floor((atUs - first.atUs) / periodUs));
-		this.#items = [first, ...[...periods.values()].flatMap(notableStates)];
+		const edges = others
+			.filter(({ nodes }, before) =>
+				nodes.some((lane, node) => commandOf(lane) !== commandOf(this.#items[before]?.nodes[node])),
+			)
+			.slice(-commandEdgesMax);
+		const kept = new Set([...edges, ...[...periods.values()].flatMap(notableStates)]);
+		this.#items = [first, ...others.filter((state) => kept.has(state))];
+		this.#lengthMax = statesMax + edges.length;
 	}
 }

@@ -2,9 +2,16 @@
 
 import { timelineItemsMax } from "../../application/contract/timeline-views.ts";
 import { turningPointsMax } from "../../application/contract/turning-point-views.ts";
-import type { StateTimelineData, TimelinePoint, TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
+import type {
+	StateTimelineData,
+	TimelinePoint,
+	TimeSpan,
+	UserAction,
+} from "../../drawing/state-timeline/timeline-data.ts";
 import { briefPointsAt } from "../../shared/account/brief-points.ts";
 import { mostImportant } from "../../shared/account/turning-point-selection.ts";
+import { groupAdjacent } from "../../shared/group-by.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import type { RunAccount } from "../run/run-account.ts";
 import type { TimelineLog } from "./timeline-source.ts";
 import { workHistory } from "./work-history.ts";
@@ -39,4 +46,32 @@ export function readPoints(
 ): readonly TimelinePoint[] {
 	const occurrences = account.occurrencesAt(toUs, source.head(branch));
 	return mostImportant(briefPointsAt(occurrences, toUs, fromUs), turningPointsMax);
+}
+
+/** One action for each command, although it has an occurrence for each of its nodes. */
+export function readActions(
+	{ source, branch }: TimelineLog,
+	account: RunAccount,
+	{ fromUs, toUs }: TimeSpan,
+): readonly UserAction[] {
+	const own = account
+		.occurrencesAt(toUs, source.head(branch))
+		.filter(
+			({ owner, tone, atUs }) =>
+				owner === "user" && (tone === "fault" || tone === "repair") && atUs >= fromUs && atUs <= toUs,
+		);
+	return groupAdjacent(own, (a, b) => a.tone === b.tone && b.atUs - a.atUs <= (a.tone === "repair" ? b.togetherUs : 0))
+		.slice(-timelineItemsMax)
+		.map((same) => {
+			const [{ atUs, tone, label, subject }] = same;
+			// A link's occurrence has both ends as its nodes, but is about neither.
+			const nodes = same.flatMap((each) => each.nodes.filter((node) => source.plan.nodes[node]?.name === each.subject));
+			const isShared = same.some((each) => each.subject !== subject);
+			return {
+				atUs,
+				isRepair: tone === "repair",
+				nodes: [...new Set(nodes)].sort((a, b) => a - b),
+				label: label.replace(who, () => (isShared ? `${subject}, …` : subject)),
+			};
+		});
 }

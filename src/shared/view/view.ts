@@ -31,12 +31,21 @@ export interface ViewProps {
 /** A semantic colour; each tone is a key of the palette. */
 export type Tone = "good" | "bad" | "warning" | "quiet" | "accent";
 
+/** What a node is busy with. A timeline draws it as a bar. */
+export type Activity =
+	/** `id` tells equal commands apart. */
+	| { readonly kind: "command"; readonly id: string }
+	| { readonly kind: "task" }
+	/** `from` has the nodes whose tasks it runs. */
+	| { readonly kind: "takeover"; readonly from: readonly number[] };
+
 /** The line of text under a node's name in the cluster drawing. */
 export interface Caption {
 	readonly text: string;
 	readonly tone: "plain" | "good" | "warning" | "bad";
 	/** A shorter and more general wording, for a band of the timeline that is narrow or stands for several captions. */
 	readonly summary?: string;
+	readonly activity?: Activity;
 	/** In a lesson, it is also shown while the node is down. */
 	readonly outlastsCrash?: boolean;
 }
@@ -131,6 +140,9 @@ export interface WalkthroughMessage {
 	readonly endUs: number | null;
 }
 
+/** `required` is for the few edges whose times must always be exact. Null if the fact is no edge. */
+export type ActivityEdgeTest = (fields: { readonly [field: string]: unknown }) => "required" | "optional" | null;
+
 export interface CaptionSource extends LabCondition {
 	/** Service names as used in lab files. */
 	readonly services: readonly string[];
@@ -144,6 +156,8 @@ export interface CaptionSource extends LabCondition {
 	readForTimeline?(props: CaptionProps): Pick<Captions, "byNode" | "conclusion" | "fill">;
 	/** The further facts that only `readForTimeline` needs. */
 	readonly timelineFactNames?: readonly string[];
+	/** By fact name. A timeline samples the cluster at each fact that begins or ends an activity. */
+	readonly activityEdges?: ReadonlyMap<string, ActivityEdgeTest>;
 	/** Adapts the lab's outline to a lesson that shows this view without a `LessonDrawing`. */
 	outlineForLesson?(outline: LabOutline, plan: Plan): LabOutline;
 	/** In such a lesson, replaces the lab's captions, and those of its gauges, shelves, arrows and tiles that it defines. */

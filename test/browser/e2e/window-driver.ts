@@ -272,13 +272,13 @@ export class WindowDriver {
 
 	/** Switches the open timeline from the nodes' states to a close-up of every event. */
 	async showEveryEvent(): Promise<void> {
-		await this.chooseMenuItem("Options", "Every event");
+		await this.chooseMenuItem("View", "Every event");
 		await this.page.locator(".timeline-note", { hasText: /\d events?/ }).waitFor();
 	}
 
 	/** Selects the timeline's time base, e.g. `Lamport time`. */
 	async orderBy(timeBase: string): Promise<void> {
-		await this.chooseMenuItem("Options", timeBase);
+		await this.chooseMenuItem("View", timeBase);
 	}
 
 	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */

@@ -171,7 +171,7 @@ test("the timeline's axis switches between simulation time, node clocks, Lamport
 		.poll(readLaneNames, eventually)
 		.toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
 	const expectTimeBase = async (name: string): Promise<void> => {
-		await driver.button("Options").click();
+		await driver.button("View").click();
 		await driver.page.getByRole("menuitemradio", { name, exact: true, checked: true }).waitFor();
 		await driver.keyboard.press("Escape");
 		await driver.page.getByRole("menu").waitFor({ state: "detached" });
@@ -198,7 +198,7 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	await openFrontDoor({ time: "300ms" });
 	await driver.keyboard.press("2");
 	await driver.showEveryEvent();
-	await driver.chooseMenuItem("Options", "Lanes…");
+	await driver.chooseMenuItem("View", "Lanes…");
 	await driver.button("Move web-1 up").press("Enter");
 	await driver.keyboard.press("Escape");
 	await expect

@@ -161,7 +161,7 @@ test("Space toggles playback after a button was clicked, but activates a button 
 	await openRun({ lab: "front-door" });
 	const clicks = [
 		() => driver.showView("Timeline"),
-		() => driver.chooseMenuItem("Options", "Zoom in"),
+		() => driver.chooseMenuItem("View", "Zoom in"),
 		() => driver.showPanel("Inspect"),
 		() => driver.button("Next event").click(),
 	];

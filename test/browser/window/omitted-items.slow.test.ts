@@ -36,6 +36,6 @@ test("the thumbnail, scrubber and timeline show how many items they omit, and zo
 	await omittedLabel.waitFor();
 	await driver.page.getByText("460 more faults", { exact: true }).waitFor({ state: "attached" });
 	expect(await driver.axe()).toEqual([]);
-	for (let presses = 0; presses < 2; presses++) await driver.chooseMenuItem("Options", "Zoom in");
+	for (let presses = 0; presses < 2; presses++) await driver.chooseMenuItem("View", "Zoom in");
 	await omittedLabel.waitFor({ state: "detached" });
 });

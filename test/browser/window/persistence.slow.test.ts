@@ -45,7 +45,7 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	const draggedPosition = await readModelPosition(nodeIndex);
 	expect(Math.hypot(draggedPosition.x - initialPosition.x, draggedPosition.y - initialPosition.y)).toBeGreaterThan(40);
 	await driver.keyboard.press("2");
-	await driver.chooseMenuItem("Options", "Lanes…");
+	await driver.chooseMenuItem("View", "Lanes…");
 	await driver.page.getByRole("checkbox", { name: "web-5", exact: true }).click();
 	await driver.keyboard.press("Escape");
 	await driver.page.getByText("1 lane hidden").waitFor();

@@ -95,7 +95,7 @@ test("a paused session shows the events near the viewed time, and dragging or zo
 	await statusText()
 		.filter({ hasText: /^the first [\d,]+ of/ })
 		.waitFor();
-	await driver.chooseMenuItem("Options", "Zoom in");
+	await driver.chooseMenuItem("View", "Zoom in");
 	await statusText()
 		.filter({ hasText: /^[\d,]+ events$/ })
 		.waitFor();

@@ -58,7 +58,7 @@ test("the whole run grows during play, names a brief crash, and moves the clock 
 test("a close-up has arrows that keys and clicks select, and zooming out returns to the whole run", async () => {
 	await openRun({ lab: "ping", seed: 1, time: "2s" });
 	await driver.keyboard.press("2");
-	await note(/Zoom in to see the messages/).waitFor();
+	await rows().waitFor();
 	await driver.button("Close-up").click();
 	await findText("ping");
 	await canvas().press("ArrowUp");
@@ -113,7 +113,7 @@ test("a branch shows where it begins, and not the later faults of its parent", a
 test("chosen lanes are unfolded, and scroll above an axis that stays", async () => {
 	await openRun({ lab: "gossip", seed: 1, time: "500ms" });
 	await driver.showView("Timeline");
-	await driver.chooseMenuItem("Options", "Lanes…");
+	await driver.chooseMenuItem("View", "Lanes…");
 	await driver.page.getByRole("checkbox", { name: "node-2", exact: true }).uncheck();
 	await driver.keyboard.press("Escape");
 	await findText("node-3");
@@ -141,4 +141,28 @@ test("going to a time that a live run has passed moves the clock back", async ()
 	await openRun({ lab: "ping", time: "3s" });
 	await driver.runUntil("1s");
 	expect(await driver.exactTime()).toMatch(/^00:01\.000/);
+});
+
+test("the one computer has its racks, names the user's faults, and selects the node of a clicked lane", async () => {
+	const commands = ['3s ask laptop "primes 6000000 -j 22"', "5s crash @rack-b", "14s restart @rack-b"];
+	await openRun({ lab: "one-computer", freePlay: true, seed: 1, commands, time: "25s" });
+	await driver.showView("Timeline");
+	await findText("You crash Rack B");
+	expect(await readTexts()).toEqual(expect.arrayContaining(["You repair it", "Rack A", "a1", "b2", "c4", "25.0 s"]));
+	expect(await readTexts()).not.toContain("a5");
+	expect(await driver.page.locator(".state-legend > span").allTextContents()).toEqual([
+		"idle",
+		"running tasks",
+		"task taken over",
+	]);
+	await canvas().click({ position: { x: (await findText("10 s")).x, y: (await findText("b2")).y - 4 } });
+	await driver.page.getByRole("heading", { name: /^b2/ }).waitFor();
+	// The arrows to the machines that took over its tasks.
+	await expect.poll(async () => (await frame()).lines, eventually).toContain(palettes.light.accent);
+
+	await driver.button("Close-up").click();
+	await driver.showView("Cluster");
+	await canvas().waitFor({ state: "detached" });
+	await driver.showView("Timeline");
+	await pressed("Close-up").waitFor();
 });

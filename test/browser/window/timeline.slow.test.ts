@@ -10,7 +10,7 @@ const { driver, openRun } = setUpWindow();
 const laneLabels = (): Locator => driver.page.locator(".lane-list li label");
 
 async function openLaneList(): Promise<readonly string[]> {
-	await driver.chooseMenuItem("Options", "Lanes…");
+	await driver.chooseMenuItem("View", "Lanes…");
 	await laneLabels().first().waitFor();
 	return (await laneLabels().allTextContents()).map((name) => name.trim());
 }

@@ -87,7 +87,7 @@ test.each(labs.flatMap((lab) => seeds.map((seed) => ({ ...lab, seed }))))(
 
 		const nodes = plan.nodes.map((_, node) => node);
 		const whole = run.exported({ fromUs: 0 });
-		for (const data of [whole, await run.inDrawer(), await run.inDrawer({ fromUs: 2_500_000, toUs: 6_500_000 })]) {
+		for (const data of [whole, await run.inWindow(), await run.inWindow({ fromUs: 2_500_000, toUs: 6_500_000 })]) {
 			const layout = layOut(plan, { ...data, closeUp: null }, nodes);
 			for (const [atUs, states] of [...moments].filter(([atUs]) => atUs >= data.fromUs && atUs < data.toUs))
 				expect(
@@ -123,7 +123,7 @@ test("every split brain is drawn with its exact times, even one of under a milli
 	const run = new TimelineRun(plan).finish();
 	const periods = splitBrainsOf(run);
 	expect(Math.min(...periods.map(({ fromUs, toUs }) => toUs - fromUs))).toBeLessThan(1_000);
-	for (const data of [run.exported(), await run.inDrawer()]) {
+	for (const data of [run.exported(), await run.inWindow()]) {
 		expect(data.problems).toMatchObject(periods);
 		const layout = layOut(plan, data);
 		for (const { fromUs } of periods)

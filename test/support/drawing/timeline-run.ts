@@ -1,4 +1,4 @@
-/** A run that is recorded step by step, with the timelines that the drawer and an export get from it. */
+/** A run that is recorded step by step, with the timelines that the window and an export get from it. */
 import { onTestFinished } from "vitest";
 import { timelineReply } from "../../../src/application/contract/timeline-views.ts";
 import type { SessionDetail } from "../../../src/application/session/session.ts";
@@ -33,6 +33,10 @@ export class TimelineRun {
 		});
 	}
 
+	get path(): string {
+		return this.#location.path;
+	}
+
 	get session(): Session {
 		return this.#logs.open(this.#location).session;
 	}
@@ -58,7 +62,7 @@ export class TimelineRun {
 		return drain(readStateTimeline(this.session, choice));
 	}
 
-	async inDrawer(range?: TimeSpan, yieldControl = async (): Promise<void> => {}): Promise<StateTimelineData> {
+	async inWindow(range?: TimeSpan, yieldControl = async (): Promise<void> => {}): Promise<StateTimelineData> {
 		const location = this.#location;
 		const context = { log: () => this.#logs.open(location), sliceEvents: 100_000, yieldControl };
 		const { timeline } = this.#logs.indexesFor(location, context.log());

@@ -33,7 +33,7 @@ import {
 import { ScratchRuns } from "./scratch-runs.ts";
 
 /** A page that is reloaded watches its run again within this time. */
-const reloadDurationMs = 10_000;
+export const reloadDurationMs = 10_000;
 
 export class Runs {
 	readonly attachments: RunAttachments;

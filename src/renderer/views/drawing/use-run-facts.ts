@@ -11,24 +11,20 @@ export function useRunFacts(run: RunController, factNames: readonly string[]): r
 	const [entries, setEntries] = useState(noFacts);
 	useEffect(() => {
 		const nameIndexes = factNames.map((name) => run.plan.names.indexOf(name)).filter((name) => name >= 0);
-		// After a failure there is nothing to wait for.
-		let hasFailed = false;
 		const setOutdated = (isOutdated: boolean): void => run.busyIndicator.setOutdated(feed, isOutdated);
 		const feed = new LatestFactsFeed({
 			client: run.client,
 			runId: run.id,
 			names: nameIndexes,
 			fail: (error) => {
-				hasFailed = true;
 				setOutdated(false);
 				run.fail(error);
 			},
 			onFacts: (latest) => {
-				hasFailed = false;
 				setEntries(latest);
 				setOutdated(false);
 			},
-			onOutdated: () => setOutdated(!hasFailed),
+			onOutdated: () => setOutdated(true),
 		});
 		const refresh = (): void => {
 			const { cursorUs, run: view, seekCount } = run.state;

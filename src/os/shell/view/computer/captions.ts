@@ -20,7 +20,7 @@ import { readFileCard } from "./file-card.ts";
 import { outline } from "./outline.ts";
 import { computerStrings as labels } from "./strings.ts";
 import { readTaskHandovers, readTasks, toCoreTask } from "./tasks.ts";
-import { readTimeline } from "./timeline.ts";
+import { activityEdges, readTimeline } from "./timeline.ts";
 
 function readComputer(props: CaptionProps): ComputerState {
 	const { plan } = props;
@@ -91,6 +91,7 @@ export const computerCaptions: CaptionSource = {
 	outline,
 	timelineFactNames: [lineTyped],
 	readForTimeline: readTimeline,
+	activityEdges,
 	read(props) {
 		const computer = readComputer(props);
 		return { byNode: new Map(), computer, detailsOf: (node) => detailsOf(props, computer, node) };

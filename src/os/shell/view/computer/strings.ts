@@ -59,7 +59,10 @@ export const computerStrings = {
 		takenOver: (machines: readonly string[]) => `taken over by ${listAll(machines)}`,
 		core: (core: number) => `Core ${core + 1}`,
 	},
-	timeline: { busy: "busy", ioError: "I/O error", failed: (line: string) => `I/O error: ${line}` },
+	timeline: {
+		busy: "busy",
+		takenOver: (programs: string, from: readonly string[]) => `${programs} taken over from ${from.join(" and ")}`,
+	},
 	copies: {
 		states: {
 			held: "copy of a block",

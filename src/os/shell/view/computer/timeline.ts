@@ -1,46 +1,42 @@
 /** The lanes of the one computer in a timeline: the commands on the laptop, and the tasks on the machines. Pure. */
 import { firstLine } from "../../../../shared/events/preview.ts";
-import { usPerSecond } from "../../../../shared/units.ts";
-import { bad, captionEach, good, plain, summarised } from "../../../../shared/view/captions.ts";
+import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { selectMemoryFacts, type TypedEntry } from "../../../../shared/view/members.ts";
-import type { Caption, CaptionProps, Captions } from "../../../../shared/view/view.ts";
+import type { ActivityEdgeTest, Caption, CaptionProps, Captions } from "../../../../shared/view/view.ts";
 import { coreUsed } from "../../../jobs/fact-names.ts";
 import { lineTyped } from "../../fact-names.ts";
 import { computerStrings } from "./strings.ts";
+import type { TaskEntry } from "./tasks.ts";
 
 const labels = computerStrings.timeline;
 const lineCharsMax = 40;
-const ownBandUsMin = 5 * usPerSecond;
 
-type LineEntry = TypedEntry<typeof lineTyped>;
+export const activityEdges = new Map<string, ActivityEdgeTest>([
+	[lineTyped, ({ printed, isResult }) => (printed === undefined && isResult !== true ? "required" : null)],
+	[coreUsed, ({ gone, elapsedUs }) => (gone === true || elapsedUs === 0 ? "optional" : null)],
+]);
 
-const hasRunInForeground = ({ state, isResult }: LineEntry["value"]): boolean =>
-	state !== "queued" && state !== "input" && isResult !== true;
+function describeLine({ key, value: { line, word = line } }: TypedEntry<typeof lineTyped>): Caption {
+	return { text: firstLine(line, lineCharsMax), summary: word, tone: "plain", activity: { kind: "command", id: key } };
+}
 
-const isWaitedFor = ({ value }: LineEntry): boolean => value.state === "running" && value.isResult !== true;
-
-/** Most commands take too little time for a band of their own, so such a one stays until the next. */
-function describeLines(lines: readonly LineEntry[]): Caption | null {
-	const shown = lines.filter(({ value }) => value.state === "ioError" || hasRunInForeground(value));
-	const { value } = shown.find(isWaitedFor) ?? shown.at(-1) ?? {};
-	if (value === undefined) return null;
-	const { line, word = line, state, tookUs = 0 } = value;
-	if (state !== "ioError" && state !== "running" && tookUs >= ownBandUsMin) return null;
-	const text = firstLine(line, lineCharsMax);
-	return state === "ioError" ? summarised(bad(labels.failed(text)), labels.ioError) : summarised(plain(text), word);
+function describeTasks({ plan }: CaptionProps, cores: readonly TaskEntry[]): Caption {
+	const programs = [...new Set(cores.map(({ value }) => value.program))].sort().join(" + ");
+	const origins = cores.flatMap(({ value: { origin } }) => (origin?.reason === "takeover" ? origin.from : []));
+	const names = [...new Set(origins)].sort();
+	const common = { summary: labels.busy, tone: "good" } as const;
+	if (names.length === 0) return { ...common, text: programs, activity: { kind: "task" } };
+	const from = names.flatMap((name) => planIndexOf(plan).vertexOf(name) ?? []);
+	return { ...common, text: labels.takenOver(programs, names), activity: { kind: "takeover", from } };
 }
 
 export function readTimeline(props: CaptionProps): Pick<Captions, "byNode" | "fill"> {
-	const laptops = [...Map.groupBy(selectMemoryFacts(props, lineTyped), ({ node }) => node)];
-	const machines = [...Map.groupBy(selectMemoryFacts(props, coreUsed), ({ node }) => node)];
-	const commands = captionEach(
-		laptops.map(([node, lines]) => ({ node, lines })),
-		({ lines }) => describeLines(lines),
+	const commands = selectMemoryFacts(props, lineTyped)
+		.filter(({ value }) => value.state === "running" && value.isResult !== true)
+		.map((entry) => [entry.node, describeLine(entry)] as const);
+	const tasks = [...Map.groupBy(selectMemoryFacts(props, coreUsed), ({ node }) => node)].map(
+		([node, cores]) => [node, describeTasks(props, cores)] as const,
 	);
-	const tasks = captionEach(
-		machines.map(([node, cores]) => ({ node, programs: [...new Set(cores.map(({ value }) => value.program))].sort() })),
-		({ programs }) => summarised(good(programs.join(" + ")), labels.busy),
-	);
-	const waiting = laptops.flatMap(([node, lines]) => (lines.some(isWaitedFor) ? node : []));
-	return { byNode: new Map([...tasks, ...commands]), fill: { nodes: [...tasks.keys(), ...waiting], legend: [] } };
+	const byNode = new Map([...tasks, ...commands]);
+	return { byNode, fill: { nodes: [...byNode.keys()], legend: [] } };
 }

@@ -213,15 +213,23 @@ function seekAt(x: number, diagram: Diagram, run: RunController): void {
 	if (atUs !== undefined) run.seek(atUs);
 }
 
+/** A note that is being written keeps the side column, and takes the node as its subject. */
+function selectNode(node: number, { state, selection }: RunController): void {
+	if (state.side === "notes" || state.mode !== "working") void selection.select({ kind: "node", node });
+	else selection.inspect({ kind: "node", node });
+}
+
 function clickAt(point: Point, diagram: Diagram, run: RunController): void {
 	if (point.x < diagram.picture.edges.leftPx) {
 		const node = namedNodeAt(point, diagram);
-		void run.selection.select(node === undefined ? null : { kind: "node", node });
+		if (node === undefined) void run.selection.select(null);
+		else selectNode(node, run);
 		return;
 	}
-	const { click } = diagram.picture.targetAt(point);
+	const { click, node } = diagram.picture.targetAt(point);
 	if (click === "seek") seekAt(point.x, diagram, run);
 	else void run.selection.select(click);
+	if (node !== undefined) selectNode(node, run);
 }
 
 function takeStep(

@@ -2,17 +2,17 @@
  * The timeline view: the nodes' states or every event on a canvas, with zoom, pan, and lanes that can be hidden and
  * reordered. Fully keyboard-operable.
  */
-import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
-import { createPortal } from "react-dom";
+import { type ReactElement, useEffect, useRef, useState } from "react";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { textScale } from "../../../state/text-size.ts";
 import { strings } from "../../../strings.ts";
+import { TabRowMenu } from "../frame/TabRowMenu.tsx";
 import { isPlaying } from "../state/run-state.ts";
 import { DiagramCanvas } from "./DiagramCanvas.tsx";
 import { Diagram } from "./diagram.ts";
-import { TimelineLegend } from "./TimelineLegend.tsx";
-import { TimelineOptions } from "./TimelineOptions.tsx";
+import { EventLegend, StateLegend } from "./TimelineLegend.tsx";
+import { TimelineMenu } from "./TimelineMenu.tsx";
 import { EventText, StateText } from "./TimelineText.tsx";
 
 const labels = strings.timeline;
@@ -20,15 +20,11 @@ const labels = strings.timeline;
 const legendHeightPxMin = 350;
 
 interface TimelineProps {
-	/** An element outside the timeline that shows its bar, to leave the height to the lanes. */
-	readonly barPlace?: HTMLElement | null;
-	/** Further items of the Options menu. */
-	readonly layoutItems?: ReactNode;
 	/** Lessons describe and select single events. */
 	readonly isInLesson?: boolean;
 }
 
-export function Timeline({ barPlace, layoutItems, isInLesson = false }: TimelineProps): ReactElement {
+export function Timeline({ isInLesson = false }: TimelineProps): ReactElement {
 	const run = useRun();
 	const box = useRef<HTMLElement>(null);
 	const [isTall, setTall] = useState(false);
@@ -88,30 +84,26 @@ export function Timeline({ barPlace, layoutItems, isInLesson = false }: Timeline
 	}, [diagram, committedCount]);
 
 	const hasLegend = legendChoice ?? isTall;
-	const bar = (
-		<div className="timeline-bar">
-			<fieldset className="segmented" aria-label={labels.range}>
-				<button type="button" aria-pressed={diagram?.zoomMode === "wholeRun"} onClick={() => diagram?.showWholeRun()}>
-					{labels.wholeRun}
-				</button>
-				<button type="button" aria-pressed={diagram?.zoomMode === "closeUp"} onClick={() => diagram?.showCloseUp()}>
-					{labels.closeUp}
-				</button>
-			</fieldset>
-			<TimelineOptions
-				diagram={diagram}
-				hasLegend={hasLegend}
-				onLegendChange={setLegendChoice}
-				layoutItems={layoutItems}
-			/>
-		</div>
-	);
+	const layout = diagram?.isEveryEvent === false ? diagram.states.layout : null;
 	return (
 		<section ref={box} className="timeline-box" aria-label={strings.tabs.names.timeline}>
-			{barPlace ? createPortal(bar, barPlace) : bar}
 			<DiagramCanvas canvas={canvas} diagram={diagram} />
-			{diagram && (diagram.isEveryEvent ? <EventText diagram={diagram} /> : <StateText diagram={diagram} />)}
-			{diagram?.isEveryEvent && hasLegend && <TimelineLegend symbols={diagram.events.symbols} />}
+			{hasLegend && diagram?.isEveryEvent && <EventLegend symbols={diagram.events.symbols} />}
+			<div className="timeline-foot">
+				{hasLegend && layout?.arrows.lines.length === 0 && <StateLegend layout={layout} />}
+				{diagram && (diagram.isEveryEvent ? <EventText diagram={diagram} /> : <StateText diagram={diagram} />)}
+				<fieldset className="segmented" aria-label={labels.range}>
+					<button type="button" aria-pressed={diagram?.zoomMode === "wholeRun"} onClick={() => diagram?.showWholeRun()}>
+						{labels.wholeRun}
+					</button>
+					<button type="button" aria-pressed={diagram?.zoomMode === "closeUp"} onClick={() => diagram?.showCloseUp()}>
+						{labels.closeUp}
+					</button>
+				</fieldset>
+				<TabRowMenu>
+					<TimelineMenu diagram={diagram} hasLegend={hasLegend} onLegendChange={setLegendChoice} />
+				</TabRowMenu>
+			</div>
 		</section>
 	);
 }

@@ -2,6 +2,7 @@
 import type { ReactElement } from "react";
 import type { Band } from "../../../../drawing/bands.ts";
 import { bandSentence } from "../../../../drawing/event-timeline/band-labels.ts";
+import { stateTimelineStrings } from "../../../../drawing/state-timeline/strings.ts";
 import { describeTimeline } from "../../../../drawing/state-timeline/timeline-text.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
@@ -14,17 +15,16 @@ import type { EventSubset, VisibleData } from "./timeline-loader.ts";
 const labels = strings.timeline;
 const listedBandsMax = 60;
 
-interface FootProps {
+interface NoteProps {
 	readonly note: string;
 	readonly bandsOmitted?: number;
-	readonly hasFixedHeight?: boolean;
 }
 
-function Foot({ note, bandsOmitted = 0, hasFixedHeight = false }: FootProps): ReactElement {
+function Note({ note, bandsOmitted = 0 }: NoteProps): ReactElement {
 	const hiddenCount = useRunState((state) => state.lanes.hidden.size);
 	const playing = useRunState(isPlaying);
 	return (
-		<div className={hasFixedHeight ? "timeline-foot is-fixed" : "timeline-foot"}>
+		<>
 			<span className="timeline-note soft" role="status" aria-live={playing ? "off" : "polite"} title={note}>
 				{note}
 			</span>
@@ -34,7 +34,7 @@ function Foot({ note, bandsOmitted = 0, hasFixedHeight = false }: FootProps): Re
 				</span>
 			)}
 			{hiddenCount > 0 && <span className="chip">{labels.hidden(hiddenCount)}</span>}
-		</div>
+		</>
 	);
 }
 
@@ -42,16 +42,19 @@ function Foot({ note, bandsOmitted = 0, hasFixedHeight = false }: FootProps): Re
 function explainMissingArrows(diagram: Diagram, state: RunState): string {
 	if (state.run.virtualUs === 0) return labels.notStarted;
 	if (state.run.detail === "summary") return labels.messagesNotSaved;
-	if (diagram.zoomMode === "wholeRun") return labels.zoomForMessages;
+	if (diagram.zoomMode === "wholeRun") return "";
 	if (diagram.states.feed.visible?.isSilent) return labels.noMessages;
 	return isSlowMotion(state) ? labels.tooManyMessages : labels.pauseForMessages;
 }
 
 export function StateText({ diagram }: { readonly diagram: Diagram }): ReactElement {
 	const { state } = useRun();
-	const { layout, error } = diagram.states;
-	if (layout === null) return <Foot note={error === null ? labels.loading : ""} />;
+	const { layout, error, actions } = diagram.states;
+	if (layout === null) return <Note note={error === null ? labels.loading : ""} />;
 	const hasArrows = layout.arrows.lines.length > 0;
+	const actionTexts = actions
+		.slice(-listedBandsMax)
+		.map(({ text, atUs }) => `${stateTimelineStrings.moment(text, atUs)}.`);
 	const sentences = [
 		isForkInRange(state, diagram.scale) ? labels.fork(formatAccountTime(state.run.forkUs)) : "",
 		layout.note,
@@ -60,11 +63,11 @@ export function StateText({ diagram }: { readonly diagram: Diagram }): ReactElem
 	return (
 		<>
 			<ul className="hidden-visually" aria-label={labels.rows}>
-				{[...new Set(describeTimeline(layout))].map((sentence) => (
+				{[...new Set([...describeTimeline(layout), ...actionTexts])].map((sentence) => (
 					<li key={sentence}>{sentence}</li>
 				))}
 			</ul>
-			<Foot note={sentences.filter((sentence) => sentence !== "").join(" ")} hasFixedHeight={hasArrows} />
+			<Note note={sentences.filter((sentence) => sentence !== "").join(" ")} />
 		</>
 	);
 }
@@ -78,7 +81,7 @@ export function EventText({ diagram }: { readonly diagram: Diagram }): ReactElem
 		<>
 			<p className="hidden-visually">{cutDescription}</p>
 			<FaultList bands={visible?.bands ?? []} omitted={bandsOmitted} />
-			<Foot
+			<Note
 				note={visible && model.isCountCurrent ? formatEventCount(visible, part, playing) : ""}
 				bandsOmitted={bandsOmitted}
 			/>

@@ -26,6 +26,8 @@ export interface PointerTarget {
 	readonly hint: string;
 	/** A click moves the clock, or selects this item. */
 	readonly click: "seek" | Selection;
+	/** A click that moves the clock also selects this node. */
+	readonly node?: number | undefined;
 }
 
 /** The effect of an arrow key. */

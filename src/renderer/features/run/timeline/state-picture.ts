@@ -5,13 +5,17 @@
 
 import { chosenLanes, type LaneRow } from "../../../../drawing/event-timeline/lanes.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
+import { outlineLab } from "../../../../drawing/lab-outline.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import { pinRowPx } from "../../../../drawing/state-timeline/pin-row.ts";
 import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
 import { layOutStateTimeline, type StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";
 import { paintStateTimeline } from "../../../../drawing/state-timeline/timeline-painter.ts";
-import { textPx } from "../../../../drawing/state-timeline/timeline-style.ts";
+import { windowTextPx } from "../../../../drawing/state-timeline/timeline-style.ts";
+import { type NamedAction, nameActions } from "../../../../drawing/state-timeline/user-actions.ts";
+import { headerPx } from "../../../../drawing/state-timeline/window-frame.ts";
 import type { Surface } from "../../../../drawing/surface.ts";
+import { captionsByName } from "../../../../os/profiles.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
@@ -22,8 +26,8 @@ import { isPlaying, isSlowMotion, shownUs } from "../state/run-state.ts";
 import { LaneScroll, type LaneViewport } from "./lane-scroll.ts";
 import type { KeyStep, Picture, PictureHost, PointerTarget } from "./picture.ts";
 import { type LoadedStates, StateFeed } from "./state-feed.ts";
-import { paintOverlay } from "./state-overlay.ts";
-import { listRows, stateTargetAt, stepSelection, stepToChange } from "./state-targets.ts";
+import { paintHeader, paintOverlay } from "./state-overlay.ts";
+import { describeActionsAt, listRows, stateTargetAt, stepSelection, stepToChange } from "./state-targets.ts";
 
 const outdatedSpanRatio = 4;
 
@@ -33,6 +37,7 @@ export class StatePicture implements Picture {
 	/** Null until the first data is painted. */
 	layout: StateTimelineLayout | null = null;
 	#rows: readonly LaneRow[] = [];
+	actions: readonly NamedAction[] = [];
 	readonly #run: RunController;
 	readonly #host: PictureHost;
 	readonly #contentInputs = new ChangeDetector();
@@ -61,14 +66,14 @@ export class StatePicture implements Picture {
 		return this.layout?.axis ?? { leftPx: 0, rightPx: this.#host.size.width };
 	}
 
-	/** The axis and its pins stay at the bottom, and the rows above them scroll. */
+	/** The rows scroll between the header and the axis with its pins. */
 	get #viewport(): LaneViewport {
 		const { layout } = this;
 		const { height } = this.#host.size;
 		if (layout === null) return { rows: [], topPx: 0, bottomPx: height, overflowPx: 0 };
 		const overflowPx = Math.max(0, Math.floor(layout.heightPx - height));
 		const pinsPx = layout.pins.length > 0 ? pinRowPx : 0;
-		return { rows: this.#rows, topPx: 0, bottomPx: layout.axisTopPx - pinsPx - overflowPx, overflowPx };
+		return { rows: this.#rows, topPx: headerPx, bottomPx: layout.axisTopPx - pinsPx - overflowPx, overflowPx };
 	}
 
 	requestData(): void {
@@ -91,19 +96,22 @@ export class StatePicture implements Picture {
 		if (!hasNewContent && !hasNewRange) return;
 		const isSameView = !this.#foldInputs.hasChanged(isWholeRun, request.lanes);
 		const keepsLanes = isSameView && (isPlaying(state) || !hasNewContent);
+		const nodeGroups = outlineLab(plan, captionsByName).groups;
 		this.layout = layOutStateTimeline({
 			plan,
 			data: { ...data, closeUp },
-			style: "drawer",
+			style: "window",
+			nodeGroups,
 			widthPx: size.width,
 			heightPxMax: size.height,
-			measure: (text, isBold) => surface.widthOf(text, { sizePx: textPx, weight: isBold ? 700 : 400 }),
+			measure: (text, isBold) => surface.widthOf(text, { sizePx: windowTextPx, weight: isBold ? 700 : 400 }),
 			range: scale,
 			pins: toDiagramPins(state.pinnedNotes),
 			nodes: chosenLanes(request.lanes) ?? undefined,
 			groups: keepsLanes ? this.layout?.groups : undefined,
 		});
 		this.#rows = listRows(this.layout);
+		this.actions = nameActions(plan, this.layout.data, nodeGroups);
 		if (hasNewContent) this.#host.onChange();
 	}
 
@@ -115,24 +123,27 @@ export class StatePicture implements Picture {
 		const { state } = this.#run;
 		const { size, scale, markedNode } = this.#host;
 		const palette = readPalette();
+		const scene = { layout, palette, range: scale, state, markedNode };
 		const paintPart = (part: { readonly y: number; readonly height: number }, scrollPx: number): void =>
 			surface.clipped({ x: 0, width: size.width, ...part }, () => {
 				context.translate(0, -scrollPx);
 				paintStateTimeline(surface, layout, palette);
-				paintOverlay(surface, { layout, palette, range: scale, state, markedNode });
+				paintOverlay(surface, scene);
 			});
 		this.lanes.update(state);
 		const { bottomPx, overflowPx } = this.#viewport;
-		paintPart({ y: 0, height: overflowPx > 0 ? bottomPx : size.height }, this.lanes.scrollPx);
+		paintHeader(surface, scene, this.actions);
+		paintPart({ y: headerPx, height: (overflowPx > 0 ? bottomPx : size.height) - headerPx }, this.lanes.scrollPx);
 		if (overflowPx > 0) paintPart({ y: bottomPx, height: size.height - bottomPx }, overflowPx);
 	}
 
 	isOnAxis(y: number): boolean {
-		return y >= this.#viewport.bottomPx;
+		return y < headerPx || y >= this.#viewport.bottomPx;
 	}
 
 	targetAt({ x, y }: Point): PointerTarget {
 		if (this.layout === null) return { hint: "", click: null };
+		if (y < headerPx) return { hint: describeActionsAt(this.layout, this.actions, x), click: "seek" };
 		if (this.isOnAxis(y)) return { hint: "", click: "seek" };
 		return stateTargetAt(this.layout, { x, y: y + this.lanes.scrollPx }, this.#run.plan);
 	}

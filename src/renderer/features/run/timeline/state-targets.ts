@@ -6,6 +6,7 @@ import type { Point } from "../../../../drawing/geometry/points.ts";
 import { stateTimelineStrings as labels } from "../../../../drawing/state-timeline/strings.ts";
 import type { TimelineArrow } from "../../../../drawing/state-timeline/timeline-data.ts";
 import type { StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";
+import type { NamedAction } from "../../../../drawing/state-timeline/user-actions.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { formatTimeAmong, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { Selection } from "../state/run-state.ts";
@@ -14,6 +15,7 @@ import type { KeyStep, PointerTarget } from "./picture.ts";
 /** Ascending, so that the nearest arrow is found first. */
 const arrowHitSizesPx = [2, 6, 10];
 const bandHitRadiusPx = 2;
+const actionHitRadiusPx = 8;
 
 /** The lanes, and below them the rows of work and checks, each of which has a name beside the plot. */
 export function listRows({ lanes, marks, axis, axisTopPx }: StateTimelineLayout): readonly LaneRow[] {
@@ -39,6 +41,12 @@ function arrowAt({ arrows }: StateTimelineLayout, point: Point): TimelineArrow |
 	return undefined;
 }
 
+/** Also those whose labels have no room. */
+export function describeActionsAt({ axis }: StateTimelineLayout, actions: readonly NamedAction[], x: number): string {
+	const near = actions.filter(({ atUs }) => Math.abs(axis.xOf(atUs) - x) <= actionHitRadiusPx);
+	return near.map(({ text, atUs }) => labels.moment(text, atUs)).join("\n");
+}
+
 /** @param point in the layout's coordinates */
 export function stateTargetAt(layout: StateTimelineLayout, point: Point, plan: Plan): PointerTarget {
 	const arrow = arrowAt(layout, point);
@@ -47,8 +55,8 @@ export function stateTargetAt(layout: StateTimelineLayout, point: Point, plan: P
 	const nearBands = lane?.bands.filter(({ box }) => contains(inflate(box, bandHitRadiusPx), point)) ?? [];
 	// The narrowest wins: it is the hardest to hit, and has no room for its name.
 	const [band] = nearBands.sort((a, b) => a.toUs - a.fromUs - (b.toUs - b.fromUs));
-	if (lane === undefined || band === undefined) return { hint: "", click: "seek" };
-	return { hint: `${lane.name}: ${band.text} (${formatTimeRange(band)})`, click: "seek" };
+	const hint = lane === undefined || band === undefined ? "" : `${lane.name}: ${band.text} (${formatTimeRange(band)})`;
+	return { hint, click: "seek", node: lane?.nodes.length === 1 ? lane.nodes[0] : undefined };
 }
 
 /** Moves the clock to the nearest start of a band. */
