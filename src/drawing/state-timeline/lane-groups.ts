@@ -59,7 +59,8 @@ function selectNodes({ plan, data, segments, points, dropsPlainLanes, columns }:
 	const isEventful = (node: number): boolean => has(node, ({ look }) => look !== "plain");
 	const all = [...data.nodes.keys()];
 	const servers = all.filter((node) => !isOnlyWork(node, { data, segments }));
-	if (columns !== undefined && servers.length > 0) return servers.filter((node) => !isUnusedSpare(data, node));
+	const inWindow = all.length <= unfoldedLanesMax || servers.length === 0 ? all : servers;
+	if (columns !== undefined) return inWindow.filter((node) => !isUnusedSpare(data, node));
 	if (dropsPlainLanes && servers.some(isEventful)) return servers.filter(isEventful);
 	if (servers.length <= unfoldedLanesMax) return servers.length === 0 ? all : servers;
 	const isTelling = (node: number): boolean =>

@@ -16,3 +16,16 @@ test("an endless run stays bounded, and keeps its one brief split brain without 
 	);
 	expect(splits).toEqual([[splitUs, splitUs + 1]]);
 });
+
+test("thinning keeps the exact start and end of each command", () => {
+	const list = new StateList();
+	const startsUs = Array.from({ length: 500 }, (_, i) => 7 + 31 * i);
+	for (let atUs = 0; atUs < 10 * statesMax; atUs++) {
+		const startUs = startsUs.find((each) => each <= atUs && atUs < each + 3);
+		const activity = startUs === undefined ? {} : ({ activity: { kind: "command", id: String(startUs) } } as const);
+		list.add({ atUs, nodes: [{ text: "", ...activity }, { text: String(atUs) }], problem: "" });
+	}
+	const edges = list.items.filter(({ nodes }, i, all) => i > 0 && nodes[0] !== all[i - 1]?.nodes[0]);
+	expect(list.items.length).toBeLessThan(2 * statesMax);
+	expect(edges.map(({ atUs }) => atUs)).toEqual(startsUs.flatMap((startUs) => [startUs, startUs + 3]));
+});

@@ -91,8 +91,11 @@ test("another order and a search show every event only while they last", async (
 	await pressed("Whole run").waitFor();
 	await driver.showView("All events");
 	await driver.page.locator("#event-search").fill("kind=message");
+	await driver.showView("Timeline");
 	await note(/\d events/).waitFor();
+	await driver.showView("All events");
 	await driver.page.locator("#event-search").fill("");
+	await driver.showView("Timeline");
 	await rows().waitFor();
 });
 
@@ -157,6 +160,10 @@ test("the one computer has its racks, names the user's faults, and selects the n
 	]);
 	await canvas().click({ position: { x: (await findText("10 s")).x, y: (await findText("b2")).y - 4 } });
 	await driver.page.getByRole("heading", { name: /^b2/ }).waitFor();
+	// The symbols follow the clock: those of machines that are down have dashed outlines.
+	const countDashed = async () =>
+		(await frame()).lines.filter((line) => line.startsWith(`${palettes.light.bad} `)).length;
+	await expect.poll(countDashed, eventually).toBe(5);
 	// The arrows to the machines that took over its tasks.
 	await expect.poll(async () => (await frame()).lines, eventually).toContain(palettes.light.accent);
 
@@ -165,4 +172,16 @@ test("the one computer has its racks, names the user's faults, and selects the n
 	await canvas().waitFor({ state: "detached" });
 	await driver.showView("Timeline");
 	await pressed("Close-up").waitFor();
+});
+
+test("in a small frame, no text of either picture is below 11 pixels", async () => {
+	await driver.page.setViewportSize({ width: 714, height: 666 });
+	await openRun({ lab: "ping", seed: 1, time: "2s" });
+	await driver.showView("Timeline");
+	const smallestPx = async () => Math.min(...(await frame()).words.map(({ sizePx }) => sizePx));
+	await findText("client-1");
+	expect(await smallestPx()).toBeGreaterThanOrEqual(11);
+	await driver.showEveryEvent();
+	await findText("simulation time");
+	expect(await smallestPx()).toBeGreaterThanOrEqual(11);
 });

@@ -5,7 +5,7 @@ import type { Surface } from "../../../../drawing/surface.ts";
 import { splitGraphemes } from "../../../../drawing/text/fit.ts";
 import { hasFailed, outputOf, rootDirectory, type TerminalLine } from "../../../../os/shell/view/transcript.ts";
 import { typedExcerpt } from "../../../../shared/text/screen-text.ts";
-import { formatRunningTime } from "../../../../shared/time-text.ts";
+import { formatLineDuration, formatRunningTime } from "../../../../shared/time-text.ts";
 import { terminalStrings as labels } from "../../../views/shell/strings.ts";
 import type { TerminalMoment } from "./terminal-moment.ts";
 
@@ -19,7 +19,6 @@ const barPx = 36;
 const paddingPx = 12;
 const cornerPx = 10;
 /** "0.0 s" would claim that a command took no time. */
-const durationUsMin = 50_000;
 const tabColumns = 8;
 
 interface Row {
@@ -58,7 +57,7 @@ function asideOf({ phase, atUs: latestUs, durationUs }: TerminalLine, atUs: numb
 	if (phase === "running")
 		return { text: `${labels.waiting} ${formatRunningTime(Math.max(0, atUs - sinceUs))}`, fill: palette.warning };
 	if (phase === "lost" || durationUs === 0) return undefined;
-	return { text: formatRunningTime(Math.max(durationUs, durationUsMin)), fill: palette.quiet };
+	return { text: formatLineDuration(durationUs), fill: palette.quiet };
 }
 
 /** @param columns the number of characters that fit in a row */

@@ -12,7 +12,6 @@ import {
 import type { Point } from "../../../../drawing/geometry/points.ts";
 import { errorSentences } from "../../../../shared/errors.ts";
 import { useRun } from "../../../parts/context.ts";
-import { textScale } from "../../../state/text-size.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { Diagram } from "./diagram.ts";
@@ -32,9 +31,8 @@ interface Drag {
 	readonly lane: number | undefined;
 }
 
-function pointerPosition(event: MouseEvent): Point {
+function pointerPosition(event: MouseEvent, { size: { scale } }: Diagram): Point {
 	const box = event.currentTarget.getBoundingClientRect();
-	const scale = textScale();
 	return { x: (event.clientX - box.x) / scale, y: (event.clientY - box.y) / scale };
 }
 
@@ -51,7 +49,7 @@ export function DiagramCanvas({
 	const drag = useRef<Drag | null>(null);
 	const onPointerMove = (event: PointerEvent): void => {
 		if (diagram === null) return;
-		const pointer = pointerPosition(event);
+		const pointer = pointerPosition(event, diagram);
 		const dragStart = drag.current;
 		if (dragStart === null) {
 			const hover = hoverInfoAt(pointer, diagram, run);
@@ -79,11 +77,11 @@ export function DiagramCanvas({
 	const onClick = (event: MouseEvent): void => {
 		const moved = drag.current?.hasMoved ?? false;
 		drag.current = null;
-		if (diagram !== null && !moved) clickAt(pointerPosition(event), diagram, run);
+		if (diagram !== null && !moved) clickAt(pointerPosition(event, diagram), diagram, run);
 	};
 	const onDoubleClick = (event: MouseEvent): void => {
 		if (diagram === null) return;
-		const pointer = pointerPosition(event);
+		const pointer = pointerPosition(event, diagram);
 		const node = namedNodeAt(pointer, diagram);
 		const { click } = diagram.picture.targetAt(pointer);
 		if (node !== undefined) run.arrangement.toggleLane(node);
@@ -104,7 +102,7 @@ export function DiagramCanvas({
 				}
 				onPointerDown={(event) => {
 					if (diagram === null) return;
-					const pointer = pointerPosition(event);
+					const pointer = pointerPosition(event, diagram);
 					drag.current = {
 						...pointer,
 						hasMoved: false,

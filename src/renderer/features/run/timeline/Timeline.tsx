@@ -56,7 +56,7 @@ export function Timeline({ isInLesson = false }: TimelineProps): ReactElement {
 		resizeObserver.observe(element);
 		const onWheel = (event: WheelEvent): void => {
 			event.preventDefault();
-			const x = (event.clientX - element.getBoundingClientRect().x) / textScale();
+			const x = (event.clientX - element.getBoundingClientRect().x) / newDiagram.size.scale;
 			const { picture } = newDiagram;
 			if (x < picture.edges.leftPx) picture.lanes.scrollBy(event.deltaY);
 			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY))

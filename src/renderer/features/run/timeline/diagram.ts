@@ -12,10 +12,11 @@ import {
 	xOf,
 	zoomAt,
 } from "../../../../drawing/time-scale.ts";
-import { prepareCanvas, scaledCanvasSize } from "../../../drawing/canvas.ts";
+import { prepareCanvas } from "../../../drawing/canvas.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
 import { frameScheduler } from "../../../drawing/page-frames.ts";
+import { textScale } from "../../../state/text-size.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { horizonUs, isPlaying, shownUs, type ZoomMode } from "../state/run-state.ts";
 import { AutoZoom } from "./auto-zoom.ts";
@@ -39,6 +40,12 @@ import { timelineRegistry } from "./timeline-registry.ts";
 const spreadRatioMax = 40;
 /** Leaves room for the marks of the last events. */
 const endMarginRatio = 0.02;
+
+/** Grows with the text size, but never shrinks, because its smallest text has 11 pixels. */
+function sizeOf({ clientWidth, clientHeight }: HTMLCanvasElement): Diagram["size"] {
+	const scale = Math.max(1, textScale());
+	return { width: clientWidth / scale, height: clientHeight / scale, scale };
+}
 
 /** The zoom of each run's timeline while another tab is shown. */
 const keptZooms = new WeakMap<RunController, Pick<Diagram, "zoomMode" | "scale" | "isEveryEvent">>();
@@ -75,7 +82,7 @@ export class Diagram implements Drawing, PictureHost {
 		this.#run = run;
 		this.#isInLesson = isInLesson;
 		this.#canvas = canvas;
-		this.size = scaledCanvasSize(canvas);
+		this.size = sizeOf(canvas);
 		const widthPx = Math.max(50, this.size.width - nameColumnPx);
 		const atUs = shownUs(run.state);
 		this.scale = clampScale(
@@ -148,7 +155,7 @@ export class Diagram implements Drawing, PictureHost {
 		const { state } = this.#run;
 		const { run, timeBase, lanes, selection, detail, causality, search, divergence } = state;
 		const inputs = [run, shownUs(state), isPlaying(state), timeBase, lanes, selection, detail, causality, search];
-		if (!this.#stateInputs.hasChanged(...inputs, divergence, state.pinnedNotes)) return;
+		if (!this.#stateInputs.hasChanged(...inputs, divergence, state.pinnedNotes, state.shown)) return;
 		this.invalidate();
 		if (this.#hasUnshownData) this.#showData();
 	};
@@ -351,7 +358,7 @@ export class Diagram implements Drawing, PictureHost {
 	}
 
 	resize(): void {
-		this.size = scaledCanvasSize(this.#canvas);
+		this.size = sizeOf(this.#canvas);
 		this.#isUserDriven = true;
 		this.setScale({ ...this.scale, widthPx: Math.max(50, this.size.width - nameColumnPx) });
 	}
