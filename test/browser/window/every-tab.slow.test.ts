@@ -14,7 +14,7 @@ const sizes = [
 ];
 const textSizePxMin = 11;
 /** Labs with a terminal, several services, many nodes, regions, and programs. */
-const labs = sample(labIds, ["fifty-servers", "leader-election", "movie-night", "one-computer", "sharing"]);
+const labs = sample(labIds, ["fifty-servers", "leader-election", "misbehaving", "movie-night", "one-computer"]);
 
 async function findProblems(): Promise<readonly string[]> {
 	const { page } = driver;
