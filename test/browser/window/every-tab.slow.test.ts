@@ -58,7 +58,9 @@ test.each(labs)("every tab and list of %s is legible at both sizes", async (lab)
 test("the checks find a covered button, and small text in HTML and on a canvas", async () => {
 	const { page } = driver;
 	await page.evaluate(`(() => {
-		document.body.innerHTML = '<button>A</button><button style="margin-left: -1em">B</button><p style="font-size: 9px">C</p><canvas>';
+		document.body.innerHTML = '<button>A</button><button>B</button><p>C</p><canvas>';
+		document.querySelector("button").style.marginRight = "-10px";
+		document.querySelector("p").style.fontSize = "9px";
 		const context = document.querySelector("canvas").getContext("2d");
 		context.font = "16px serif";
 		context.scale(devicePixelRatio / 2, devicePixelRatio / 2);

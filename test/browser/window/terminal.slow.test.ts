@@ -127,6 +127,8 @@ test("letters typed after a click reach the prompt, until the user leaves with E
 
 	await page.mouse.click(second.x, second.y);
 	await keyboard.press("Escape");
+	await prompt().and(page.locator(":focus")).waitFor();
+	await keyboard.press("Escape");
 	// Had the machine stayed selected, this would slow it down.
 	await keyboard.type("s");
 	await page.getByText("Select a node, link or message first.").waitFor();
