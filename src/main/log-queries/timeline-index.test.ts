@@ -42,5 +42,5 @@ test("a close-up starts from a checkpoint, and has the states and arrows of its 
 	const data = await run.inWindow(range);
 	expect(apply.mock.calls.length).toBeLessThan(run.session.head().eventCount / 2);
 	expect(data.closeUp).not.toBeNull();
-	expect(data).toEqual({ ...run.exported(range), points: [] });
+	expect(data).toEqual({ ...run.exported(range), points: [], actions: [] });
 });

@@ -18,7 +18,6 @@ const rowPx = 21;
 const barPx = 36;
 const paddingPx = 12;
 const cornerPx = 10;
-/** "0.0 s" would claim that a command took no time. */
 const tabColumns = 8;
 
 interface Row {
