@@ -11,6 +11,8 @@ async function clickMenuItem(
 	itemName: string,
 	subitemName?: string,
 ): Promise<void> {
+	await driver.showDrawing();
+	await driver.waitForFrames(2);
 	await driver.page.mouse.click(position.x, position.y, { button: "right" });
 	if (subitemName === undefined) await driver.menuItem(itemName).click();
 	else {
@@ -32,6 +34,7 @@ test("a node's context menu pauses, slows, crashes and restarts it, and sets its
 	const otherPosition = await driver.positionOf("web-2");
 	const expectStateAfter = async (state: string | RegExp, itemName: string, subitemName?: string): Promise<void> => {
 		await clickMenuItem(position, itemName, subitemName);
+		await driver.showNodes();
 		await driver.row("web-1").getByText(state).first().waitFor();
 	};
 	await expectStateAfter("paused", "Pause");
@@ -88,7 +91,6 @@ test("a link's context menu holds its messages, cuts and heals it, and sets its 
 	const linkMidpoint = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
 	const expectStateAfter = async (state: string, itemName: string, subitemName?: string): Promise<void> => {
 		await clickMenuItem(linkMidpoint, itemName, subitemName);
-		await driver.showPanel("Nodes");
 		await driver.waitForRowState(linkName, state);
 	};
 	await expectStateAfter("holds messages", "Hold messages");
@@ -102,7 +104,7 @@ test("a link's context menu holds its messages, cuts and heals it, and sets its 
 	await expectStateAfter("up", "One way", "Heal balancer → web-1 only");
 	await expectStateAfter("changed", "Loss", "Lose 50%");
 	await clickMenuItem(linkMidpoint, "Latency", "At least 100 ms");
-	await driver.row(linkName).getByText("100 ms", { exact: true }).waitFor();
+	await driver.waitForRowState(linkName, "100 ms");
 	await clickMenuItem(linkMidpoint, "Inspect");
 	await driver.page.getByText(/^100 ms \(lab: /).waitFor();
 	expect(await fieldValue("Loss").textContent()).toBe("50% (lab: none)");

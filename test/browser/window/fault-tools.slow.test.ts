@@ -22,6 +22,13 @@ const announcement = (): Promise<string> => driver.page.locator(".topology-overl
 const midpoint = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
 const click = ({ x, y }: Point): Promise<void> => driver.page.mouse.click(x, y);
 
+/** Looks the state up in the table, and returns to the drawing. */
+async function expectState(name: string, state: string, window = driver): Promise<void> {
+	await window.waitForRowState(name, state);
+	await window.showDrawing();
+	await window.waitForFrames(2);
+}
+
 beforeEach(() => openRun({ lab: "front-door", time: "300ms" }));
 
 async function findTargets(window = driver): Promise<{ readonly [name in "web1" | "web2" | "web3" | "link"]: Point }> {
@@ -39,23 +46,25 @@ test("a tool names its target and acts once; Shift keeps it, a refusal says why,
 	await driver.keyboard.down("Shift");
 	await click(web1);
 	await driver.keyboard.up("Shift");
-	await driver.waitForRowState("web-1", "down");
+	await expectState("web-1", "down");
 	await click(web1);
 	await driver.page.getByText("web-1 is already down.").waitFor();
 	await click(link);
 	await driver.page.getByText("“Crash” needs a node.").waitFor();
 	await click(web3);
-	await driver.waitForRowState("web-3", "down");
+	await expectState("web-3", "down");
 	await waitUntilArmed("Select");
 
 	await tool("More").click();
 	await driver.menuItem("Slow down…").click();
 	await click(web2);
 	await driver.menuItem("Slow down 10×").click();
+	await driver.showNodes();
 	await driver.row("web-2").getByText("slow").first().waitFor();
+	await driver.showDrawing();
 	await tool("Repair").click();
 	await click(web2);
-	await driver.waitForRowState("web-2", "up");
+	await expectState("web-2", "up");
 
 	await tool("Cut").click();
 	await waitUntilArmed("Cut");
@@ -66,7 +75,6 @@ test("a tool names its target and acts once; Shift keeps it, a refusal says why,
 });
 
 test("the keyboard reaches and announces every link, and a kept tool follows the run into a new branch", async () => {
-	await driver.showNodes();
 	await driver.page.getByRole("application").press(",");
 	await driver.page.getByText("Viewing the past").waitFor();
 	await tool("Cut").press("Enter");
@@ -79,11 +87,11 @@ test("the keyboard reaches and announces every link, and a kept tool follows the
 	await driver.keyboard.press("Shift+Enter");
 	await driver.page.locator(".branch-menu", { hasText: "branch 1" }).waitFor();
 	await waitUntilArmed("Cut");
-	await driver.waitForRowState("crowd – balancer", "cut");
+	await expectState("crowd – balancer", "cut");
 	await tool("Repair").press("Enter");
 	await expect.poll(announcement, eventually).toBe("Heal: crowd — balancer");
 	await driver.keyboard.press("Enter");
-	await driver.waitForRowState("crowd – balancer", "up");
+	await expectState("crowd – balancer", "up");
 });
 
 test("Cut on a node lists its links, and aims at the one under the pointer or the focus", async () => {
@@ -96,7 +104,7 @@ test("Cut on a node lists its links, and aims at the one under the pointer or th
 	await driver.keyboard.press("ArrowDown");
 	await expect.poll(announcement, eventually).toBe("Cut balancer — web-3");
 	await driver.keyboard.press("Enter");
-	await driver.waitForRowState("balancer – web-3", "cut");
+	await expectState("balancer – web-3", "cut");
 	await waitUntilArmed("Select");
 	await driver.page.getByRole("log").getByText("cut balancer web-3").waitFor();
 	expect(await driver.page.locator(".notice", { hasText: "web-3" }).count()).toBe(0);
@@ -116,23 +124,23 @@ test("a finger crashes a node, cuts a link, makes a partition and repairs it", a
 		for (const { x, y } of targets) await page.touchscreen.tap(x, y);
 	};
 	await use("Crash", web1);
-	await window.waitForRowState("web-1", "down");
+	await expectState("web-1", "down", window);
 	await use("Cut", link);
-	await window.waitForRowState("balancer – web-1", "cut");
+	await expectState("balancer – web-1", "cut", window);
 	await use("Partition", web2, web3);
 	await window.button("Partition 2 nodes from the rest").tap();
-	await window.waitForRowState("balancer – web-2", "blocked");
+	await expectState("balancer – web-2", "blocked", window);
 	await use("Repair");
 	await window.button("Partition: actions").tap();
-	await window.waitForRowState("balancer – web-2", "up");
-	await window.waitForRowState("balancer – web-1", "cut");
+	await expectState("balancer – web-2", "up", window);
+	await expectState("balancer – web-1", "cut", window);
 	expect(window.pageErrors).toEqual([]);
 });
 
 test("the arrow keys announce a node's state with its name", async () => {
 	await tool("Crash").click();
 	await click(await driver.positionOf("web-2"));
-	await driver.waitForRowState("web-2", "down");
+	await expectState("web-2", "down");
 	await waitUntilArmed("Select");
 	await click(await driver.positionOf("web-1"));
 	await driver.page.getByRole("application").press("ArrowDown");
