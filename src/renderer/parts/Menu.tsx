@@ -1,4 +1,4 @@
-/** A button with a dropdown menu: columns, headings, key hints, check marks and submenus. */
+/** A button with a dropdown menu: headings, key hints, check marks and submenus. */
 import * as Dropdown from "@radix-ui/react-dropdown-menu";
 import { Check, ChevronDown, ChevronRight } from "lucide-react";
 import { Fragment, type ReactElement, type ReactNode, useRef } from "react";
@@ -14,7 +14,7 @@ interface MenuProps {
 	readonly side?: "top" | "right" | "bottom";
 	readonly align?: "start" | "end";
 	readonly hasChevron?: boolean;
-	/** Items, or `MenuColumn`s. Mounted only while the menu is open. */
+	/** The items. Mounted only while the menu is open. */
 	readonly children: ReactNode;
 }
 
@@ -56,10 +56,6 @@ export function Menu(props: MenuProps): ReactElement {
 			</Dropdown.Portal>
 		</Dropdown.Root>
 	);
-}
-
-export function MenuColumn({ children }: { readonly children: ReactNode }): ReactElement {
-	return <Dropdown.Group className="menu-column">{children}</Dropdown.Group>;
 }
 
 export function MenuHeading({ children }: { readonly children: ReactNode }): ReactElement {

@@ -7,6 +7,7 @@ import { ServicesTab } from "../panels/ServicesTab.tsx";
 import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
 import type { RunTab } from "../state/run-state.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
+import { Announcement } from "../tools/ToolBar.tsx";
 import { Topology } from "../topology/Topology.tsx";
 import { TableViewMenu } from "../topology/ViewMenu.tsx";
 import { useKeptDraft } from "./use-kept-draft.ts";
@@ -29,7 +30,14 @@ const views: { readonly [tab in RunTab]: ComponentType } = {
 
 export function TabView({ tab }: { readonly tab: RunTab }): ReactElement {
 	const View = views[tab];
-	return <View />;
+	// The drawing announces the user's commands itself.
+	const isDrawing = useRunState(({ isTableShown }) => tab === "cluster" && !isTableShown);
+	return (
+		<>
+			<View />
+			{!isDrawing && <Announcement />}
+		</>
+	);
 }
 
 function Cluster(): ReactElement {
