@@ -25,7 +25,7 @@ export interface SmallLayout extends Piece {
 }
 
 /** Stays free for the heading, at the upper left. */
-export const smallHeadingSize: Size = { width: 200, height: 28 };
+const smallHeadingSize: Size = { width: 200, height: 28 };
 
 const plain = { fontPx: 13, radius: 11, memberRadius: 11 };
 const tight = { fontPx: legibleFontPxMin, radius: 9, memberRadius: 9 };

@@ -53,7 +53,7 @@ export interface PieceContext extends Density {
 	readonly plan: Plan;
 }
 
-export type NameSide = "below" | "above" | "left" | "right";
+type NameSide = "below" | "above" | "left" | "right";
 
 /** A smaller node is drawn as a tile. */
 export const symbolRadiusMin = 8;

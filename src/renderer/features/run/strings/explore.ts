@@ -18,7 +18,6 @@ export const exploreStrings = {
 		closeTerminal: "Close the terminal",
 		isRunning: (command: string) => `${command} is running`,
 		tools: "Tools",
-		more: "More…",
 		toLesson: "Lesson",
 		toLabs: "Labs",
 	},
