@@ -12,11 +12,13 @@ const sizes = [
 	{ width: 1024, height: 768 },
 	{ width: 1280, height: 720 },
 ];
+/** In a learning platform's frame, a drawing is scaled down with its text. */
+const frameSize = { width: 714, height: 666 };
 const textSizePxMin = 11;
 /** Labs with a terminal, several services, many nodes, regions, and programs. */
 const labs = sample(labIds, ["fifty-servers", "leader-election", "misbehaving", "movie-night", "one-computer"]);
 
-async function findProblems(): Promise<readonly string[]> {
+async function findProblems({ checksText }: { readonly checksText: boolean }): Promise<readonly string[]> {
 	const { page } = driver;
 	await page.locator(".tab-view > *").first().waitFor();
 	await page.locator(".tab-view [aria-busy=true]").first().waitFor({ state: "detached" });
@@ -25,19 +27,20 @@ async function findProblems(): Promise<readonly string[]> {
 	return [
 		...(await findClipped(page)),
 		...(await findOverlappingControls(page)),
-		...(await findSmallText(page, textSizePxMin)),
+		...(checksText ? await findSmallText(page, textSizePxMin) : []),
 	];
 }
 
-test.each(labs)("every tab and list of %s is legible at both sizes", async (lab) => {
+test.each(labs)("every tab and list of %s is legible on a projector, and fits a frame", async (lab) => {
 	const { page } = driver;
 	await openRun({ lab, freePlay: true, time: "3s" });
 	await driver.showView("Branches");
 	const problems: string[] = [];
 	const check = async (view: string): Promise<void> => {
-		for (const size of sizes) {
+		for (const size of [frameSize, ...sizes]) {
 			await page.setViewportSize(size);
-			problems.push(...(await findProblems()).map((problem) => `${view} at ${size.width}: ${problem}`));
+			const found = await findProblems({ checksText: size !== frameSize });
+			problems.push(...found.map((problem) => `${view} at ${size.width}: ${problem}`));
 		}
 	};
 	for (const tab of await page.getByRole("tab").allInnerTexts()) {

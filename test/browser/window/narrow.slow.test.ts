@@ -69,7 +69,7 @@ test("a run, its menu and a dialog fit, and a tap on a node offers its faults", 
 		.tap();
 	await page
 		.locator(".side")
-		.getByRole("button", { name: /^Restart/ })
+		.getByRole("button", { name: /^Repair/ })
 		.waitFor();
 	await driver.command("crash web-2");
 	await page.locator(".lab-notices .notice").waitFor();

@@ -63,7 +63,7 @@ async function resizeAndWatch(action: () => Promise<void>): Promise<() => Promis
 	};
 }
 
-/** Zooms in and pans off centre. */
+/** Zooms in and pans off centre. @returns the viewport to expect from now on */
 async function zoomAndPan(): Promise<Viewport> {
 	const fitted = await readViewport();
 	for (let times = 0; times < 2; times++) await driver.chooseMenuItem("View", "Zoom in");
@@ -76,7 +76,9 @@ async function zoomAndPan(): Promise<Viewport> {
 	const zoomed = await readViewport();
 	expect(zoomed.zoom).toBeGreaterThan(fitted.zoom * 1.5);
 	expect(zoomed.isWhole).toBe(false);
-	return zoomed;
+	// The key's line keeps its height when the stage is resized, which can move the rounded centre by 1%.
+	const near = (percent: number): number => expect.toBeOneOf([percent - 1, percent, percent + 1]);
+	return { ...zoomed, middle: { x: zoomed.middle.x, y: near(zoomed.middle.y) } };
 }
 
 beforeEach(async () => {
@@ -109,6 +111,7 @@ test("the topology keeps its zoom and centre when undo creates a branch", async 
 	await driver.waitForRowState("web-1", "down");
 	await driver.keyboard.press("u");
 	await driver.waitForRowState("web-1", "up");
+	await driver.showDrawing();
 	await expect.poll(readViewport, eventually).toMatchObject({ zoom, middle });
 });
 

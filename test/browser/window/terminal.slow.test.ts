@@ -135,6 +135,7 @@ test("letters typed after a click reach the prompt, until the user leaves with E
 	await page.mouse.click(second.x, second.y);
 	await keyboard.press("Space");
 	await page.locator(".transport").getByRole("button", { name: "Pause" }).click();
+	await driver.button(/^What the user sees/).click();
 	expect(await prompt().inputValue()).toBe("s".repeat(clicks.length));
 });
 
