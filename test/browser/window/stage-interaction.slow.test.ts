@@ -89,6 +89,7 @@ test("an in-flight message is selected by keyboard, inspected, and dropped from 
 	await driver.runUntil("30ms");
 	await driver.showNodes();
 	await driver.page.getByText(/^Messages in transit: [1-9]/).waitFor();
+	await driver.showDrawing();
 	await driver.page.getByRole("application").focus();
 	await driver.keyboard.press("]");
 	await driver.keyboard.press("Enter");
