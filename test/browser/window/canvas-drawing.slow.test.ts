@@ -156,10 +156,9 @@ test("the scrubber has labels and different marks for faults and repairs", async
 
 /** The timeline's lane names, top to bottom. */
 async function readLaneNames(): Promise<readonly string[]> {
-	const names = await driver.nodeNames();
 	const { words } = await timeline();
 	return words
-		.filter(({ text, x }) => names.includes(text) && x < 104)
+		.filter(({ text, x }) => /^(crowd|balancer|web-\d)$/.test(text) && x < 104)
 		.sort((a, b) => a.y - b.y)
 		.map(({ text }) => text);
 }
@@ -219,23 +218,29 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	for (let presses = 0; presses < 3; presses++) await driver.keyboard.press("+");
 	await expect.poll(visibleEventCount, eventually).toBeLessThan(totalCount / 2);
 
-	const readHighlights = async () => {
-		const topologyLines = (await staticLayer()).lines;
-		const timelineLines = (await timeline()).lines;
+	const expectHighlights = async (isShown: boolean): Promise<void> => {
 		const hasLine = (lines: readonly string[], colour: string, isDashed: boolean): boolean =>
 			lines.some((line) => line.startsWith(colour) && line.includes(" ") === isDashed);
-		return {
-			topology: [hasLine(topologyLines, colours.past, true), hasLine(topologyLines, colours.future, false)],
-			timeline: [hasLine(timelineLines, colours.past, true), hasLine(timelineLines, colours.future, false)],
-		};
+		for (const [show, read] of [
+			[() => driver.showView("Timeline"), timeline],
+			[() => driver.showDrawing(), staticLayer],
+		] as const) {
+			await show();
+			const readHighlights = async () => {
+				const { lines, words } = await read();
+				return [words.length > 0, hasLine(lines, colours.past, true), hasLine(lines, colours.future, false)];
+			};
+			await expect.poll(readHighlights, eventually).toEqual([true, isShown, isShown]);
+		}
 	};
-	expect(await readHighlights()).toEqual({ topology: [false, false], timeline: [false, false] });
+	await expectHighlights(false);
 	await driver.showView("All events");
 	// Early enough to have effects on other nodes.
 	await driver.page.locator("#event-search").fill("kind=messageDelivered text~/balancer#319/");
 	await driver.page.locator(".event-row", { hasText: "balancer#319 delivered" }).click();
 	await driver.page.locator('.event-row[aria-selected="true"]').waitFor();
-	await expect.poll(readHighlights, eventually).toEqual({ topology: [true, true], timeline: [true, true] });
+	await expectHighlights(true);
+	await driver.showView("All events");
 	await driver.page.locator("#event-search").fill("");
 	for (const side of ["past", "future"]) await driver.page.locator(`.event-row.${side}`).first().waitFor();
 	await driver.showPanel("Nodes");
@@ -246,7 +251,7 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	])
 		await driver.page.locator("tr").filter({ hasText: label }).first().waitFor();
 	await driver.keyboard.press("Escape");
-	await expect.poll(readHighlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });
+	await expectHighlights(false);
 });
 
 test("Raft's timers have their textbook names, and rewinding shows them as they were", async () => {
