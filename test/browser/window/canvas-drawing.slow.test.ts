@@ -87,13 +87,15 @@ test("an in-flight message is drawn as an envelope, becomes a cross when dropped
 	await inFlightRows.last().locator(".row-name").press("Shift+F10");
 	await driver.page.getByRole("menuitem", { name: "Drop message" }).press("Enter");
 	await driver.page.locator(".messages-under-way tr", { hasText: droppedMessageName }).getByText("✕ lost").waitFor();
+	await driver.showDrawing();
+	await expect.poll(crossCount, eventually).toBe(1);
 
+	await driver.showNodes();
+	await driver.page.getByText(/^Messages in transit: /).click();
 	const row = inFlightRows.first();
 	const messageName = (await row.locator(".row-name").textContent()) ?? "";
 	await row.locator(".row-name").press("Enter");
 	await driver.page.locator(".inspect-head", { hasText: messageName }).waitFor();
-	await driver.showDrawing();
-	await expect.poll(crossCount, eventually).toBe(1);
 	await driver.unfold("Times");
 	const arrivalMs = async (): Promise<number> => {
 		const text =
