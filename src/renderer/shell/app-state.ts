@@ -1,9 +1,9 @@
 /** Top-level state of the window and its initial value. Pure. */
 
-import type { Reachability } from "../../application/contract/client.ts";
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import type { Capability } from "../../application/contract/capabilities.ts";
+import type { Reachability } from "../../application/contract/client.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { HandInView } from "../../application/contract/progress-calls.ts";
 import type { TeachingItem } from "../../application/contract/teaching-calls.ts";

@@ -1,6 +1,7 @@
 /** A command for a whole rack also names its spares, but does nothing to those that are off. Pure. */
-import { hasSpares } from "../plan/spares.ts";
+
 import type { Plan } from "../plan/plan.ts";
+import { hasSpares } from "../plan/spares.ts";
 import { acceptedStatusesOf } from "./command.ts";
 import { formatRule, isImmediate } from "./command-rule.ts";
 import { verticesOf } from "./command-targets.ts";

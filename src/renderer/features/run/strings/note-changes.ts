@@ -1,6 +1,7 @@
 /** UI strings for writing, editing, moving and deleting notes. */
-import { formatThousands } from "../../../../shared/units.ts";
+
 import { formatAccountTime } from "../../../../shared/time-text.ts";
+import { formatThousands } from "../../../../shared/units.ts";
 
 const excerptCharsMax = 32;
 
