@@ -1,15 +1,10 @@
 /** A theme change, by the OS or the user, repaints every canvas of an open window. */
-import { beforeEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const { driver, openRun } = setUpWindow();
-beforeEach(async () => {
-	await openRun({ lab: "movie-night" });
-	await driver.showView("Timeline");
-	await driver.page.locator(".timeline-canvas").waitFor();
-});
 
 /** The most frequent opaque colours of a canvas as `#rrggbb`, most frequent first. */
 function readFrequentColours(canvasSelector: string): Promise<readonly string[]> {
@@ -26,10 +21,9 @@ function readFrequentColours(canvasSelector: string): Promise<readonly string[]>
 	})()`) as Promise<readonly string[]>;
 }
 
-const canvasSelectors = [".topology-canvas", ".timeline-canvas", ".scrubber canvas"] as const;
-
 /** Waits until no canvas has a colour that is exclusive to the other theme. */
-async function waitForTheme(theme: "light" | "dark"): Promise<void> {
+async function waitForTheme(theme: "light" | "dark", viewCanvas: string): Promise<void> {
+	const canvasSelectors = [viewCanvas, ".scrubber canvas"];
 	const otherPalette = palettes[theme === "light" ? "dark" : "light"];
 	const themeColours = new Set(Object.values(palettes[theme]));
 	// The text on the yellow time cursor is dark in both themes.
@@ -47,14 +41,20 @@ async function waitForTheme(theme: "light" | "dark"): Promise<void> {
 		.toEqual(canvasSelectors.map(() => ({ own: true, foreign: [] })));
 }
 
-test("system and manual theme changes repaint the topology, timeline and scrubber of a paused run", async () => {
-	await waitForTheme("light");
+test.each([
+	["Cluster", ".topology-canvas"],
+	["Timeline", ".timeline-canvas"],
+])("system and manual theme changes repaint %s and the scrubber of a paused run", async (tab, canvas) => {
+	await openRun({ lab: "movie-night" });
+	await driver.showView(tab);
+	await driver.page.locator(canvas).first().waitFor();
+	await waitForTheme("light", canvas);
 	await driver.page.emulateMedia({ colorScheme: "dark" });
-	await waitForTheme("dark");
+	await waitForTheme("dark", canvas);
 	await driver.page.emulateMedia({ colorScheme: "light" });
-	await waitForTheme("light");
+	await waitForTheme("light", canvas);
 	await driver.keyboard.press("t");
-	await waitForTheme("dark");
+	await waitForTheme("dark", canvas);
 	await driver.keyboard.press("t");
-	await waitForTheme("light");
+	await waitForTheme("light", canvas);
 });

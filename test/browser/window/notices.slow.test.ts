@@ -106,7 +106,6 @@ test("a warning covers nothing on the start page, and is removed on leaving the 
 
 test("a warning changes neither the stage's size nor its zoom", async () => {
 	await openRun({ lab: "front-door" });
-	await driver.showNodes();
 	for (let times = 0; times < 2; times++) await driver.chooseMenuItem("View", "Zoom in");
 	const measureStage = async (): Promise<unknown> => [
 		await measureBox(driver.page.locator(".topology")),
@@ -172,11 +171,9 @@ test("Space toggles playback after a button was clicked, but activates a button 
 		await driver.keyboard.press("Space");
 		await driver.button("Play").waitFor();
 	}
-	await driver.tabTo("Charts");
+	await driver.tabTo("Whole run");
 	await driver.keyboard.press("Space");
-	await driver.page.getByRole("button", { name: "Charts", expanded: true }).waitFor();
-	await driver.keyboard.press("Space");
-	await driver.page.getByRole("button", { name: "Charts", expanded: false }).waitFor();
+	await driver.page.getByRole("button", { name: "Whole run", pressed: true }).waitFor();
 	expect(await driver.button("Play").count()).toBe(1);
-	expect(await driver.page.locator("button:focus-visible").textContent()).toContain("Charts");
+	expect(await driver.page.locator("button:focus-visible").textContent()).toBe("Whole run");
 });

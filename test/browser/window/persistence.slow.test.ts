@@ -33,8 +33,8 @@ const readModelPosition = (nodeIndex: number) =>
 test("a dragged node and a hidden lane are restored when the session is reopened", async () => {
 	await openRun({ lab: "front-door" });
 	await driver.keyboard.press("m");
-	await driver.keyboard.press("1");
 	const nodeIndex = (await driver.nodeNames()).indexOf("web-3");
+	await driver.showDrawing();
 	const initialPosition = await readModelPosition(nodeIndex);
 	const dragStart = await driver.positionOf("web-3");
 	await driver.page.mouse.move(dragStart.x, dragStart.y);

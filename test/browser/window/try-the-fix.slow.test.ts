@@ -79,7 +79,7 @@ test("a comparison has few buttons and one scale, and takes faults by tap, right
 	await page.locator("#parameter-servers").fill("5");
 	await driver.button("Repeat and compare").click();
 	await pane(right).locator(".topology-key").waitFor();
-	expect(await page.getByRole("button").count()).toBe(10);
+	expect(await page.getByRole("button").count()).toBe(12);
 
 	const before = await readDrawing(left, 0);
 	await driver.chooseMenuItem("View", "Zoom out");
