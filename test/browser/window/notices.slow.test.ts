@@ -48,14 +48,14 @@ const protectedSelectors = [".stage", ".transport", ".side", ".lab-head"];
 
 test("an info notice and a warning cover nothing on the run screen, and can be dismissed by keyboard", async () => {
 	await openRun({ lab: "front-door" });
-	await driver.command("crash web-3");
-	const note = driver.page.locator(".notice", { hasText: "crash web-3" });
-	expect(await findOverlapped(note, protectedSelectors)).toEqual([]);
 	await driver.drop(invalidFile, ".stage");
 	const warning = driver.page.locator(".notice.warning", { hasText: "“milk.txt” is not a Quorate session file." });
 	await warning.waitFor();
 	expect(await findOverlapped(warning, protectedSelectors)).toEqual([]);
 	expect(await warning.locator("xpath=ancestor::*[@role='status']").count()).toBe(1);
+	await driver.command("crash web-3");
+	const note = driver.page.locator(".notice", { hasText: "crash web-3" });
+	expect(await findOverlapped(note, protectedSelectors)).toEqual([]);
 	expect(await driver.axe()).toEqual([]);
 	await driver.page.locator(".stage").focus();
 	await driver.tabTo("Dismiss");
