@@ -8,7 +8,7 @@ test("a few notes at one time get a pin each", () => {
 	expect(placePins([300, 300, 300], (x) => x, room).map(({ x }) => x)).toEqual([276, 300, 324]);
 });
 
-test("any number of notes are all pinned near their times, and no pins overlap", () => {
+test("any number of notes are all pinned near their times, and no pins overlap", async () => {
 	const property = fc.property(fc.array(fc.nat(room.rightPx), { maxLength: 300, size: "max" }), (unsorted) => {
 		const xs = unsorted.toSorted((a, b) => a - b);
 		const pins = placePins(xs, (x) => x, room);
@@ -18,5 +18,5 @@ test("any number of notes are all pinned near their times, and no pins overlap",
 			expect(x - (pins[i - 1]?.x ?? -room.pitchPx * 3)).toBeGreaterThanOrEqual(room.pitchPx);
 		}
 	});
-	fc.assert(property, { seed: 1 });
+	await fc.assert(property, { seed: 1 });
 });

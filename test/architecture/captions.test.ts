@@ -32,6 +32,7 @@ test("of the host, only exports, timelines and thumbnails import the window's ta
 		"src/main/log-queries/cluster-thumbnail.ts",
 		"src/main/timeline/cluster-sampler.ts",
 		"src/main/timeline/cluster-state.ts",
+		"src/main/timeline/sample-schedule.ts",
 		"src/main/timeline/sample-times.ts",
 	]);
 });

@@ -49,7 +49,7 @@ function isOnlyWork(node: number, { data, segments }: Pick<GroupingInput, "data"
 
 /** -1 for none. As in the drawing, a node belongs to the first group that has it. */
 export const groupIndexOf = (nodeGroups: GroupingInput["nodeGroups"], node: number): number =>
-	nodeGroups?.findIndex(({ nodes }) => nodes.includes(node)) ?? -1;
+	(nodeGroups ?? []).findIndex(({ nodes }) => nodes.includes(node));
 
 export const isUnusedSpare = ({ nodes }: StateTimelineData, node: number): boolean =>
 	nodes[node]?.switchedOnUs === null;

@@ -46,7 +46,7 @@ test("a replay opens in a sandboxed frame, and verifies on another worker", asyn
 });
 
 test("the causes of an outage are found", async () => {
-	const { page } = await open();
+	await open();
 	await driver.start("leader-election", "Start paused");
 	await driver.runUntil("1s");
 	await driver.command("partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}");

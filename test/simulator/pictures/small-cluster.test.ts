@@ -140,8 +140,8 @@ function checkAgainstKernel(plan: Plan, moment: Moment): void {
 	}
 }
 
-test("crashes, pauses, spares, partitions and links are those of the kernel, under random faults", () => {
-	fc.assert(
+test("crashes, pauses, spares, partitions and links are those of the kernel, under random faults", async () => {
+	await fc.assert(
 		fc.property(pictureCase, (random) => {
 			const { plan, moments } = runCase(random);
 			for (const moment of moments) checkAgainstKernel(plan, moment);

@@ -57,8 +57,8 @@ export function prepareLines(
 	const obstacles = [...loose, ...frames].map(({ box }) => box);
 	/** A region's switch is on its frame, or else on its only node. */
 	const endOf = (vertex: number): End | undefined => {
-		const region = plan.switches[vertex - plan.nodes.length]?.region ?? -1;
-		if (spotOf.has(vertex) || region < 0) return spotOf.get(vertex);
+		const region = plan.switches[vertex - plan.nodes.length]?.region;
+		if (spotOf.has(vertex) || region === undefined || region < 0) return spotOf.get(vertex);
 		const [only, other] = loose.filter((spot) => plan.nodes[spot.vertex]?.region === region);
 		return frames.find(({ group }) => group.region === region) ?? (other === undefined ? only : undefined);
 	};

@@ -33,7 +33,7 @@ import {
 import { ScratchRuns } from "./scratch-runs.ts";
 
 /** A page that is reloaded watches its run again within this time. */
-export const reloadDurationMs = 10_000;
+const reloadDurationMs = 10_000;
 
 export class Runs {
 	readonly attachments: RunAttachments;

@@ -11,10 +11,10 @@ import { canAdvance, canBeResumed } from "../state/commands/run-commands.ts";
 import type { ActionTool } from "../state/commands/tool.ts";
 import { nameBranch } from "../state/comparison/comparison-text.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { moreTools } from "../tools/more-tools.ts";
 import { menuEntriesMax } from "./actions.ts";
 import { canPlayFreely } from "./free-play-actions.ts";
 import { networkActions } from "./menus.ts";
+import { moreTools } from "./more-tools.ts";
 import { openBranch } from "./open-branch.ts";
 import { isWindowActionAvailable, runWindowAction, windowActionOf } from "./window-actions.ts";
 

@@ -25,8 +25,8 @@ function rowsOf(output: string): readonly string[] {
 		.map(({ text }) => text);
 }
 
-test("the terminal breaks between words, and inside one only if it is longer than a row", () => {
-	fc.assert(
+test("the terminal breaks between words, and inside one only if it is longer than a row", async () => {
+	await fc.assert(
 		fc.property(fc.array(fc.stringMatching(/^[a-z]{1,39}$/), { minLength: 1, maxLength: 30 }), (words) => {
 			const rows = rowsOf(words.join(" "));
 			expect(rows.flatMap((row) => row.trim().split(" "))).toEqual(words);

@@ -2,6 +2,7 @@
 import type { ReactElement } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Menu, MenuEntries, MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
+import { TabRowMenu } from "../../../parts/TabRowMenu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
@@ -11,7 +12,6 @@ import { MoreItems } from "../tools/ToolBar.tsx";
 import { useTool } from "../tools/use-tool.ts";
 import type { DrawingPair } from "../topology/drawing-pair.ts";
 import { DrawingItems } from "../topology/ViewMenu.tsx";
-import { TabRowMenu } from "./TabRowMenu.tsx";
 import { ActionButton } from "./TryThis.tsx";
 
 export function ComparisonViewMenu({ pair: { store } }: { readonly pair: DrawingPair }): ReactElement {

@@ -2,6 +2,7 @@
 import { ChevronDown, ChevronUp, SquareTerminal } from "lucide-react";
 import { type ReactElement, useCallback, useEffect } from "react";
 import type { HistoryEntry } from "../../../../os/shell/view/model.ts";
+import { plainWordsOf } from "../../../../shared/text/terminal-words.ts";
 import { useRun } from "../../../parts/context.ts";
 import { focusStage, focusWorkplace, isTouchScreen } from "../../../parts/focus.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
@@ -31,7 +32,7 @@ function FoldedTerminal(): ReactElement {
 	const running = useLaptops(run)
 		.flatMap(({ history }) => history)
 		.find(({ output }) => output === null);
-	const [command] = running?.line.trim().split(/\s/) ?? [];
+	const [command] = plainWordsOf(running?.line ?? "");
 	const unfold = (): void => {
 		unfoldTerminal(run);
 		run.terminal.open();

@@ -6,9 +6,9 @@ import { useRun, useRunState } from "../../../parts/context.ts";
 import { FoldButton } from "../../../parts/FoldButton.tsx";
 import { focusStage, isFocusLost } from "../../../parts/focus.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
+import { TabRowEnd } from "../../../parts/TabRowMenu.tsx";
 import { strings } from "../../../strings.ts";
 import type { RunTab } from "../state/run-state.ts";
-import { TabRowEnd } from "./TabRowMenu.tsx";
 import { tabsOf } from "./tabs.ts";
 import { useOpenerFocus } from "./use-opener-focus.ts";
 

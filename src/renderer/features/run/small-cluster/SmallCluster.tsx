@@ -140,6 +140,7 @@ export function SmallCluster(): ReactElement {
 						height={picture.layout.height * scale}
 					>
 						<Drawing picture={picture} />
+						{/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: targets for the pointer, which take no focus */}
 						<g className="small-cluster-targets" aria-hidden="true">
 							{picture.layout.frames.map(({ group, box }) => (
 								<rect key={group.id} {...rectOf(box)} {...handlersOf({ kind: "group", group })}>

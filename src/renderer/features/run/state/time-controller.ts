@@ -194,13 +194,15 @@ export class TimeController {
 	}
 
 	async stepEvent(): Promise<void> {
-		if (this.#run.state.cursorUs === null && this.#run.canAdvance) await this.#stepLive("runs.stepEvent");
+		if (this.#run.state.cursorUs === null && this.#run.canAdvance)
+			await this.#stepLive(() => this.#run.client.call("runs.stepEvent", { runId: this.#run.id }));
 		else await this.#stepRecorded({ kinds: null, backwards: false });
 	}
 
 	async stepMessage(): Promise<void> {
 		this.#waitLabel = "";
-		if (this.#run.state.cursorUs === null && this.#run.canAdvance) await this.#stepLive("runs.stepMessage");
+		if (this.#run.state.cursorUs === null && this.#run.canAdvance)
+			await this.#stepLive(() => this.#run.client.call("runs.stepMessage", { runId: this.#run.id }));
 		else await this.#stepRecorded({ kinds: ["messageDelivered"], backwards: false });
 	}
 
@@ -221,8 +223,8 @@ export class TimeController {
 		await this.#control(() => this.#run.client.call("runs.runUntil", { runId: this.#run.id, ...until }));
 	}
 
-	#stepLive(call: "runs.stepEvent" | "runs.stepMessage"): Promise<void> {
-		const sent = this.#control(() => this.#run.client.call(call, { runId: this.#run.id }));
+	#stepLive(send: () => Promise<object>): Promise<void> {
+		const sent = this.#control(send);
 		this.#run.store.set({ isStepping: true });
 		return sent;
 	}

@@ -13,6 +13,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import { Projection } from "../../../../shared/projection/projection.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { type Action, unknownView } from "../actions/actions.ts";
+import { moreTools } from "../actions/more-tools.ts";
 import { singleFaults } from "../actions/repairs.ts";
 import { menuOf } from "../actions/target-menus.ts";
 import { groupsOf } from "../actions/targets.ts";
@@ -25,7 +26,6 @@ import {
 	repairTool,
 } from "../state/commands/tool.ts";
 import { listFaultRows } from "../status/fault-rows.ts";
-import { moreTools } from "./more-tools.ts";
 import { effectOf, type ToolContext } from "./tool-effect.ts";
 import { targetsOf } from "./tool-targets.ts";
 

@@ -3,11 +3,11 @@ import { commandExamples } from "../../../../../test/support/kernel/command-exam
 import { startProbedRun } from "../../../../../test/support/kernel/fault-probe.ts";
 import { descriptors } from "../../../../shared/command/command.ts";
 import { Projection } from "../../../../shared/projection/projection.ts";
+import { moreTools } from "../actions/more-tools.ts";
 import { singleFaults } from "../actions/repairs.ts";
 import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
 import { type ActionTool, crashTool, cutTool, partitionTool, repairTool } from "../state/commands/tool.ts";
-import { moreTools } from "./more-tools.ts";
 import { effectOf, type ToolContext, type ToolEffect } from "./tool-effect.ts";
 import { stepTarget, targetsOf } from "./tool-targets.ts";
 

@@ -1,9 +1,9 @@
 /** The tools under "More": the common faults that have no button. The menus of nodes and links have all. Pure. */
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
-import type { Action } from "../actions/actions.ts";
-import { linkActions, nodeActions } from "../actions/menus.ts";
 import type { ActionTool } from "../state/commands/tool.ts";
+import type { Action } from "./actions.ts";
+import { linkActions, nodeActions } from "./menus.ts";
 
 type ToolTarget = ActionTool["target"];
 
