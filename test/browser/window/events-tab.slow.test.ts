@@ -50,6 +50,10 @@ test("the search leads from all events to the matching turning points, and can b
 
 	await driver.button("Clear the search").click();
 	await row(/a1 crashed/).waitFor();
+	await page.getByRole("combobox", { name: "Search all events" }).fill("kind=fault");
+	await page.locator(".event-row").first().waitFor();
+	expect(await driver.button(/matching turning point/).count()).toBe(0);
+	await driver.button("Clear the search").click();
 	await driver.showView("All events");
 	await page.locator(".event-row").last().click();
 	await page.locator(".inspect-event").waitFor();

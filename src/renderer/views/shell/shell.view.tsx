@@ -18,6 +18,7 @@ const lineCharsMax = 200;
 function ShellView(props: ViewProps): ReactElement {
 	const run = useRun();
 	const selectedIndex = useRunState(({ selection }) => (selection?.kind === "event" ? selection.index : null));
+	const isComparing = useRunState(({ mode }) => mode === "comparing");
 	const lines = readLaptops(props)
 		.flatMap(({ node, history }) => history.map((line) => ({ node, line })))
 		.filter(({ line }) => line.span !== 0)
@@ -33,7 +34,7 @@ function ShellView(props: ViewProps): ReactElement {
 					{terminalStrings.prompt} {firstLine(line.line, lineCharsMax)}
 				</FactLink>
 				<Xray key={`${node} ${line.span}`} traceNode={node} line={line} atUs={props.atUs} plan={props.plan} />
-				{run.state.mode !== "comparing" && (
+				{!isComparing && (
 					<button type="button" className="button" onClick={follow}>
 						{labels.follow}
 					</button>

@@ -1,5 +1,6 @@
 /** The tab Events: one switch among the lists of what happened, and the search. */
 import { type ComponentType, lazy, type ReactElement, Suspense } from "react";
+import { isSearchError } from "../../../../../shared/events/search-query.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import type { EventsView } from "../../state/run-state.ts";
@@ -8,7 +9,7 @@ import { BrokenNow } from "../overview/BrokenNow.tsx";
 import { useCheckSummary } from "../use-check-summary.ts";
 import { useLeadingRun } from "../use-leading-run.ts";
 import { EventList } from "./EventList.tsx";
-import { EventSearch } from "./EventSearch.tsx";
+import { EventSearch, useSearchQuery } from "./EventSearch.tsx";
 import { TurningPoints, useTurningPointRows } from "./TurningPoints.tsx";
 
 const ProgramStage = lazy(async () => ({ default: (await import("../program/ProgramStage.tsx")).ProgramStage }));
@@ -86,7 +87,8 @@ function AllEvents(): ReactElement {
 function TurningPointMatches(): ReactElement | null {
 	const { panels } = useLeadingRun();
 	const count = useTurningPointRows().length;
-	if (count === 0) return null;
+	const query = useSearchQuery();
+	if (count === 0 || isSearchError(query) || query.kinds.length > 0) return null;
 	return (
 		<button type="button" className="overview-link" onClick={() => panels.showEvents("turningPoints")}>
 			{labels.matchingPoints(count)}
