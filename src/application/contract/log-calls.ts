@@ -173,7 +173,7 @@ export const logCalls = {
 		reply: accountReply,
 	},
 	/**
-	 * The drawer's timeline of states, without turning points. A null time stands for the start or the end of the run.
+	 * The window's timeline of states, without turning points. A null time stands for the start or the end of the run.
 	 * If both are null, the reply has no close-up, and only the new events of a live run are read.
 	 */
 	"log.timeline": {

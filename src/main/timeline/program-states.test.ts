@@ -45,7 +45,7 @@ test("a Python program shows the field with the fewest values, in Python's spell
 	expect(wordsOf(data)).toEqual(["0.0 is_old False", "2.0 is_old True"]);
 });
 
-test("the drawer follows a live program through a user's crash", async () => {
+test("the timeline follows a live program through a user's crash", async () => {
 	const run = new TimelineRun(planOf(script));
 	expect(wordsOf(await run.advance(1_500_000).inWindow())).toEqual(["0.0 red", "1.0 green"]);
 	run.recording.kernel.command("crash a for 500ms", 1_500_000);

@@ -25,7 +25,7 @@ test("a search says what it tried without claiming a proof, and opens a failure 
 	await driver.button("Start search").click();
 	const notice = page.locator(".lab .notice.warning", { hasText: /\(check “.*Faults: \d/ });
 	await notice.waitFor();
-	await page.locator(".tab-view").getByText("failed", { exact: true }).first().waitFor();
+	await page.locator(".side").getByText("failed", { exact: true }).first().waitFor();
 	await page.locator(".run-mode", { hasText: "paused" }).waitFor();
 	const faults = /Faults: (.*?)\.(?: |$)/.exec((await notice.textContent()) ?? "")?.[1];
 
