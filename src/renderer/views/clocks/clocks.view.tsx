@@ -355,7 +355,7 @@ function Hand({ className, path }: { readonly className: string; readonly path: 
 }
 
 const counterIcon = (
-	<svg width="22" height="22" viewBox="40 40 40 40" aria-hidden="true">
+	<svg width="24" height="24" viewBox="40 40 40 40" aria-hidden="true">
 		<circle className="clocks-count" cx="60" cy="60" r="17" />
 		<text className="clocks-number" x="60" y="67" textAnchor="middle">
 			n
