@@ -6,6 +6,7 @@ import {
 	formatCoarseTime,
 	formatDurationText,
 	formatLabDuration,
+	formatListedTime,
 	formatNanoseconds,
 	formatNearestMs,
 	formatPreciseDuration,
@@ -13,6 +14,7 @@ import {
 	formatRunningTime,
 	formatShortDuration,
 	formatStopwatch,
+	formatTenths,
 	formatTimeAmong,
 	formatTimestamp,
 	tryParseRunTimeUs,
@@ -165,4 +167,9 @@ test("a time can be typed as the clock shows it, with a unit, or in seconds", ()
 	expect(typed.map(tryParseRunTimeUs)).toEqual([10e6, 32.4e6, 1.5e6, 5_400e6, 250_000, 120e6, 1.5e6]);
 	const invalid = ["", "0:60", "0:1", ":10", "-0:10", "-1", "1:2:3:4", "soon", `${"9".repeat(20)}:00`];
 	expect(invalid.filter((text) => tryParseRunTimeUs(text) !== undefined)).toEqual([]);
+});
+
+test("an export's key has the same tenths as the list of turning points", () => {
+	expect([formatListedTime(36_490_000, 50_000_000), formatTenths(36_490_000)]).toEqual(["36.5 s", "36.5 s"]);
+	expect(formatListedTime(1_237_900, 1_900_000)).toBe("1.237 s");
 });

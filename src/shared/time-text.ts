@@ -174,10 +174,11 @@ export function formatTimeAmong(us: number, othersUs: readonly number[]): string
 /** A node's clock, to compare with simulation time: `2.500 s`, `−0.300 s`. */
 export const formatClockReading = (us: number): string => `${us < 0 ? "−" : ""}${truncatedSeconds(Math.abs(us))} s`;
 
-/** Rounded down, with as many decimals as a picture of `spanUs` can show, so that a column of times lines up. */
+/** With as many decimals as a picture of `spanUs` can show, so that a column of times lines up. Tenths are the clock's. */
 export function formatListedTime(us: number, spanUs: number): string {
 	if (spanUs >= longTimeUsMin) return formatAccountTime(us);
-	const droppedDigits = spanUs >= 8 * usPerSecond ? 2 : spanUs >= 2 * usPerSecond ? 1 : 0;
+	if (spanUs >= 8 * usPerSecond) return formatTenths(us);
+	const droppedDigits = spanUs >= 2 * usPerSecond ? 1 : 0;
 	const seconds = truncatedSeconds(us);
 	return `${seconds.slice(0, seconds.length - droppedDigits)} s`;
 }

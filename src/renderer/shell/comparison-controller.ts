@@ -148,6 +148,7 @@ export class ComparisonController {
 		current.busyIndicator.setOperation(null);
 		if (isShown) current.panels.showCluster();
 		if (reply === undefined) return undefined;
+		void current.panels.listBranches();
 		// A paused run has already applied the commands of its latest time.
 		const goalUs = Math.min(current.state.run.virtualUs + 1, reply.run.untilUs);
 		const done = this.#recordBranch(reply.run.id, isShown ? goalUs : null);

@@ -122,12 +122,13 @@ test("a duplicate message has its own symbol and is labelled in the legend, the 
 	await driver.command("set link crowd balancer duplicateRatio 100%");
 	await driver.runUntil("34ms");
 	await legend.waitFor();
+	await expect.poll(duplicateCount, eventually).toBeGreaterThan(0);
+	const drawnCount = await duplicateCount();
+	expect((await animatedLayer()).stamps.length).toBeGreaterThan(drawnCount);
 	await driver.showNodes();
 	await driver.page.getByText(/^Messages in transit: /).click();
 	const duplicateRows = driver.page.locator(".messages-under-way tbody tr", { hasText: /#\d+ \(copy \d+\)/ });
-	await duplicateRows.first().waitFor();
-	await expect.poll(duplicateCount, eventually).toBe(await duplicateRows.count());
-	expect((await animatedLayer()).stamps.length).toBeGreaterThan(await duplicateCount());
+	await expect.poll(() => duplicateRows.count(), eventually).toBe(drawnCount);
 	await duplicateRows.first().locator(".row-name").press("Enter");
 	await driver.page
 		.locator(".inspect-head", { hasText: /\(copy \d+\)/ })

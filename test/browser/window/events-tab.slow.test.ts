@@ -38,6 +38,8 @@ test("a turning point only moves the time, and its fault can be repaired or left
 	await expect.poll(() => row(/a1 crashed/).count(), eventually).toBe(1);
 	await driver.button("All events").last().click();
 	await expect.poll(() => pressed("All events").count(), eventually).toBe(2);
+	await driver.button("Close comparison").click();
+	await page.locator(".branch-menu", { hasText: "main branch" }).waitFor();
 });
 
 test("the search leads from all events to the matching turning points, and can be cleared", async () => {

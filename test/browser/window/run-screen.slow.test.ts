@@ -133,6 +133,17 @@ test("the terminal folds to a bar for a selection, and Esc, typing or a click re
 	expect(await prompt.inputValue()).toBe("ech");
 });
 
+test("the terminal's last line stays in view in every tab", async () => {
+	const commands = ['2s ask laptop "seq 60"'];
+	await openRun({ lab: "one-computer", freePlay: true, commands, time: "4s" });
+	const screen = driver.page.locator(".terminal-screen", { hasText: "60" });
+	const hiddenPx = (): Promise<number> => screen.evaluate((it) => it.scrollHeight - it.scrollTop - it.clientHeight);
+	for (const tab of ["Charts", "Cluster", "Timeline"] as const) {
+		await driver.showView(tab);
+		await expect.poll(hiddenPx, eventually).toBeLessThanOrEqual(2);
+	}
+});
+
 test("the summary repairs a whole shard at once, and keeps the outage and its check in view", async () => {
 	const { page } = driver;
 	const rows = (): Promise<string[]> => page.locator(".run-summary .fault-row > div").allTextContents();

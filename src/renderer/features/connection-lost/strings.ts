@@ -10,7 +10,7 @@ export const unsavedWorkStrings = {
 		details: "Show details",
 	},
 	unsavedWork: {
-		none: "Your runs are saved. So are your code, answers, notes, marks and lab drafts. If Quorate has ended, start it again.",
+		none: "Your runs are saved. So are your code, answers, notes, marks and lab drafts. If Quorate has ended, start it again, and use the page that it opens or the address that it prints.",
 		some: "These last changes are not saved",
 		advice:
 			"Your runs and earlier changes are saved. If Quorate has ended, keep this page open, start Quorate again, and enter these changes there.",

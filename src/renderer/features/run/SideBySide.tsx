@@ -6,9 +6,9 @@ import { formatAccountTime, formatStopwatch } from "../../../shared/time-text.ts
 import { RunContext, useRun, useRunState } from "../../parts/context.ts";
 import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
-import { TabRowEnd } from "../../parts/TabRowMenu.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { TabRowEnd } from "./actions/TabRowMenu.tsx";
 import { summariseChecks } from "./panels/check-summary.ts";
 import { ComparedWork } from "./panels/summary/WorkSummary.tsx";
 import { canAdvance } from "./state/commands/run-commands.ts";

@@ -6,6 +6,7 @@ import type { SessionHit } from "../../../application/contract/session-calls.ts"
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
+import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
 import type { SessionView } from "../../state/contract-types.ts";
 import { useStore } from "../../state/store.ts";
 import { formatShortcut } from "../../strings/key-names.ts";
@@ -138,7 +139,7 @@ export function SessionRow({
 					) : isShort ? (
 						<span className="session-facts">
 							{mode !== undefined && <LiveChip isPaused={mode === "paused"} />}
-							{mode === undefined && `${date}, ${progressText(content)}`}
+							{mode === undefined && <NoWrapUnits text={`${date}, ${progressText(content)}`} />}
 						</span>
 					) : (
 						<span className="session-facts">

@@ -44,6 +44,8 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 	if (trace.machines.length === 0) return <p className="soft">{labels.emptyTrace}</p>;
 	const firstUs = Math.min(...trace.machines.map((machine) => machine.firstUs));
 	const durationUs = Math.max(1, ...trace.machines.map((machine) => machine.lastUs - firstUs));
+	// The trace lacks the laptop's own work before the first message and after the last.
+	const tookUs = output === null || line.durationUs === 0 ? durationUs : line.durationUs;
 	const countNodes = unixLaptopsOf(plan).length > 0 ? labels.machines : labels.nodes;
 	const sum = (field: "sent" | "diskWrites"): number =>
 		trace.machines.reduce((total, machine) => total + machine[field], 0);
@@ -51,7 +53,7 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 		<>
 			<p role="status" className="xray-sum">
 				<strong>{labels.summary(countNodes(trace.machines.length), sum("sent"), sum("diskWrites"))}</strong>{" "}
-				<span className="soft number">{formatShortDuration(durationUs)}</span>
+				<span className="soft number">{formatShortDuration(tookUs)}</span>
 			</p>
 			<Grid
 				label={labels.heading}

@@ -23,11 +23,13 @@ export function useEndFollowing(): EndFollowing {
 		const [scroller, content] = [scrollerRef.current, contentRef.current];
 		if (scroller === null || content === null) return;
 		let previousTop = scroller.scrollTop;
-		// The event comes a frame late, when the content may have grown again. So only a move upwards ends the following.
+		let previousHeight = scroller.clientHeight;
+		// The event comes a frame late, when the content may have grown again. So only a move upwards ends the following,
+		// and not the one that the browser makes when the region grows before it shrinks.
 		const onScroll = (): void => {
 			const { scrollTop, scrollHeight, clientHeight } = scroller;
 			if (scrollHeight - scrollTop - clientHeight <= tolerancePx) isFollowing.current = true;
-			else if (scrollTop < previousTop) isFollowing.current = false;
+			else if (scrollTop < previousTop && clientHeight === previousHeight) isFollowing.current = false;
 			previousTop = scrollTop;
 		};
 		const follow = (): void => {
@@ -35,7 +37,10 @@ export function useEndFollowing(): EndFollowing {
 			showEnd();
 			previousTop = scroller.scrollTop;
 		};
-		const observer = new ResizeObserver(follow);
+		const observer = new ResizeObserver(() => {
+			follow();
+			previousHeight = scroller.clientHeight;
+		});
 		// When rows are removed, the browser moves up too. If others are added in the same frame, that would look like
 		// the user's move.
 		const rowObserver = new MutationObserver(follow);

@@ -15,7 +15,7 @@ let builders: Record<MenuName, (app: object, run: object) => Sections>;
 beforeAll(async () => {
 	vi.stubGlobal("matchMedia", () => ({ matches: false, addEventListener: () => {} }));
 	vi.stubGlobal("devicePixelRatio", 1);
-	vi.stubGlobal("window", { addEventListener: () => {} });
+	vi.stubGlobal("window", { addEventListener: () => {}, dispatchEvent: () => {} });
 	vi.stubGlobal("document", { documentElement: { dataset: {} } });
 	builders = await import(/* @vite-ignore */ new URL("./run-menus.ts", import.meta.url).href);
 });

@@ -2,11 +2,11 @@
 import type { ReactElement } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Menu, MenuEntries, MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
-import { TabRowMenu } from "../../../parts/TabRowMenu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { actionEntry } from "../actions/run-menus.ts";
+import { TabRowMenu } from "../actions/TabRowMenu.tsx";
 import { barTools } from "../state/commands/tool.ts";
 import { MoreItems } from "../tools/ToolBar.tsx";
 import { useTool } from "../tools/use-tool.ts";

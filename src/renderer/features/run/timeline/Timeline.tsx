@@ -5,9 +5,9 @@
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
-import { TabRowMenu } from "../../../parts/TabRowMenu.tsx";
 import { textScale } from "../../../state/text-size.ts";
 import { strings } from "../../../strings.ts";
+import { TabRowMenu } from "../actions/TabRowMenu.tsx";
 import { isPlaying } from "../state/run-state.ts";
 import { DiagramCanvas } from "./DiagramCanvas.tsx";
 import { Diagram } from "./diagram.ts";
