@@ -42,6 +42,8 @@ test("new data is drawn on the existing canvas", async () => {
 test("a chart out of view is repainted only when it is scrolled into view", async () => {
 	// In a wide tab, the charts stand side by side and are all in view.
 	await driver.page.setViewportSize({ width: 714, height: 500 });
+	// A chart of another size gets a new canvas.
+	await driver.waitForFrames(30);
 	const before = await settledPixelsOf(charts().last());
 	await driver.page.getByText("day 3 of 365").scrollIntoViewIfNeeded();
 	await runUntilDay(9);

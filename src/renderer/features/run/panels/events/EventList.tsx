@@ -102,6 +102,7 @@ function Rows({ feed, onSelect, note }: EventListProps & { readonly feed: EventF
 		scrollToRow: (row, align) => virtualizer.scrollToIndex(row, { align }),
 	});
 	const selectedRow = selectedIndex < 0 ? -1 : rows.findIndex(({ event }) => event.index === selectedIndex);
+	const isSelectedRendered = virtualizer.getVirtualItems().some(({ index }) => index === selectedRow);
 	// A row is too short for a program's error.
 	const selectedEvent = rows[selectedRow]?.event;
 	const error = selectedEvent !== undefined && run.programNodes.length > 0 ? crashErrorOf(selectedEvent) : "";
@@ -131,7 +132,7 @@ function Rows({ feed, onSelect, note }: EventListProps & { readonly feed: EventF
 				role="listbox"
 				tabIndex={0}
 				aria-label={labels.label}
-				aria-activedescendant={selectedRow < 0 ? undefined : `event-${rows[selectedRow]?.event.index}`}
+				aria-activedescendant={isSelectedRendered ? `event-${selectedIndex}` : undefined}
 				onKeyDown={onKeyDown}
 				onWheel={stopFollowing}
 				onTouchMove={stopFollowing}

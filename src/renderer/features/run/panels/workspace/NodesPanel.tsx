@@ -2,11 +2,12 @@
  * The nodes panel, an accessible equivalent of the topology: all nodes, links and messages, and their actions, for
  * keyboard and screen reader.
  */
-import { type KeyboardEvent, type ReactElement, useCallback, useState } from "react";
+import { type KeyboardEvent, type ReactElement, useCallback, useRef, useState } from "react";
 import { useApp, useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { ActionMenu } from "../../actions/ActionMenu.tsx";
 import type { MenuAnchor } from "../../actions/perform-action.ts";
+import { PartitionPrompt } from "../../tools/ToolHint.tsx";
 import { useDraft } from "../use-draft.ts";
 import { GroupTable } from "./GroupTable.tsx";
 import { LinkTable } from "./LinkTable.tsx";
@@ -36,12 +37,14 @@ export function NodesPanel(): ReactElement {
 	const [draft, setFilter] = useDraft("node filter");
 	const filter = draft ?? "";
 	const [menu, setMenu] = useState<MenuAnchor | null>(null);
+	const filterRef = useRef<HTMLInputElement>(null);
 	const onMenu = useCallback<OpenMenu>((target, at) => setMenu({ target, ...at }), []);
 	const tableProps: TableProps = { filter: filter.trim(), onMenu };
 	return (
 		<div className="workspace panel">
 			<div className="workspace-tools">
 				<input
+					ref={filterRef}
 					className="input"
 					type="search"
 					aria-label={labels.filter}
@@ -49,6 +52,7 @@ export function NodesPanel(): ReactElement {
 					value={filter}
 					onChange={(event) => setFilter(event.target.value)}
 				/>
+				<PartitionPrompt onDone={() => filterRef.current?.focus()} />
 			</div>
 			{/* biome-ignore lint/a11y/noStaticElementInteractions: handles the arrow keys of the rows inside */}
 			<div className="scroll" onKeyDown={moveFocus}>
