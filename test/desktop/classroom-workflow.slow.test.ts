@@ -81,6 +81,8 @@ async function startLab(driver: WindowDriver): Promise<void> {
 async function expectThreadPerNode(driver: WindowDriver): Promise<void> {
 	const threads: string[] = [];
 	const thread = driver.page.getByText(/^thread \d+, its own$/);
+	// It unfolds the details, which then stay open for every node.
+	await driver.page.locator(".run-threads").click();
 	for (const name of await driver.nodeNames()) {
 		await driver.row(name).getByRole("button", { name, exact: true }).press("Enter");
 		await driver.page.locator(".inspect-head h2", { hasText: name }).waitFor();

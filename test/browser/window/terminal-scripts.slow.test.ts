@@ -31,7 +31,7 @@ test("the prompt and the user's answer stay in view while the script goes on", a
 	await driver.button(/^The lab typed \d\d+ commands/).waitFor();
 	await driver.button("Pause").click();
 	const own = page.locator("[role=log] > .terminal-line").last();
-	expect(await own.innerText()).toMatch(/open budget\.pdf.*exactly as it was saved/s);
+	await expect.poll(() => own.innerText(), eventually).toMatch(/open budget\.pdf.*exactly as it was saved/s);
 	expect([await isInView(own), await isInView(field)]).toEqual([true, true]);
 	expect(await page.locator(".notice").count()).toBe(0);
 	expect(await driver.axe()).toEqual([]);
