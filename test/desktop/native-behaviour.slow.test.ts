@@ -55,7 +55,7 @@ test("Undo and Redo act on the focused text, or else on the run, and the menus f
 	await computer.pressKeys("p");
 	await expect.poll(() => note.inputValue()).toBe("pasted");
 
-	await driver.showPanel("Nodes");
+	await driver.tab("Cluster").click();
 	await driver.waitForRowState("server-1", "down");
 	// Nothing can be redone, so no key has reached the run.
 	await expectDisabled(app, ["Open Recent", "Redo", ...clipboardItems]);

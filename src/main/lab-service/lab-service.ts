@@ -218,7 +218,8 @@ export class LabService {
 				hasOpenDialog: this.#host.desktop !== undefined,
 				areAnswersOff: port.isGuest === true || areAnswersOff(),
 				...(this.#host.lacks && { lacks: this.#host.lacks }),
-				windows: this.#connections.all.size,
+				// A closed tab is only away if its close frame was lost, as happens while the host is sending.
+				windows: [...this.#connections.all].filter(({ isAway }) => !isAway).length,
 			}),
 			handle: async (call, request, caller, signal) => {
 				requireAccess(call, request, caller);

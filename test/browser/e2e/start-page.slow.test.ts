@@ -174,6 +174,8 @@ test("the search finds a session by a note, and opens it at that note", async ()
 
 test("an exercise follows its lesson on the path and on the summary, and is not the next lesson", async () => {
 	const { page } = driver;
+	// The student waits for a hint.
+	await page.clock.install();
 	await page.locator(".stop").first().waitFor();
 	const stops = await page.locator(".stop").allInnerTexts();
 	expect(stops.slice(3, 6).join("|")).toMatch(/^4\s+Which event.*\|Lamport clocks\s+Optional program.*\|5\s+The load/s);
