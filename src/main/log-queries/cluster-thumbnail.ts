@@ -15,7 +15,7 @@ import { FileSummaries } from "../catalog/file-summaries.ts";
 type ClusterThumbnail = CallReply<"labs.list">["labs"][number]["cluster"];
 
 /** The drawing of a run in a small window. */
-const size = { width: 728, height: 584 };
+const size = { width: 728, height: 544 };
 
 /** Single nodes grow into the room of their labels. The members of a group shrink, or they would merge. */
 const symbolScales = { single: 1.4, member: 0.75 };

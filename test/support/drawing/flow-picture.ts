@@ -22,14 +22,14 @@ import { ToldRun } from "../runs/told-run.ts";
 
 /** The drawing's room beside the tools and above the key. A browser test compares them with the window's. */
 export const flowCanvases = {
-	"1280x720": { width: 926, height: 529 },
-	"1024x768": { width: 728, height: 584 },
+	"1280x720": { width: 926, height: 487 },
+	"1024x768": { width: 728, height: 544 },
 } as const;
 
 /** The same beside the terminal of the one computer. */
 export const rackCanvases = {
-	"1280x720": { width: 729, height: 529 },
-	"1024x768": { width: 571, height: 584 },
+	"1280x720": { width: 729, height: 487 },
+	"1024x768": { width: 571, height: 544 },
 } as const;
 
 export function layOutRun(plan: Plan, size: Size, options: Partial<FlowLayoutRequest> = {}): TopologyLayout {

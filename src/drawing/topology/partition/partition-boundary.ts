@@ -65,7 +65,7 @@ const labelSize: Size = { width: 112, height: 30 };
 export const letterRadiusPx = 10;
 const letterSize: Size = { width: letterRadiusPx * 2 + 4, height: letterRadiusPx * 2 + 4 };
 /** From the room of a letter to its glyph. */
-const letterInsetPx = 5;
+const letterInsetPx = 4;
 const crossSize: Size = { width: 14, height: 14 };
 /** With more walls, the search for free spots is simplified. */
 const searchedWallsMax = 8;

@@ -35,7 +35,7 @@ const columnGapPx = 14;
 
 const rows = {
 	beside: { radius: 18, heightPxMin: 50, heightPxMax: 62, linePx: 21, nameLinePx: 0 },
-	stacked: { radius: 14, heightPxMin: 63, heightPxMax: 74, linePx: 20, nameLinePx: 17 },
+	stacked: { radius: 14, heightPxMin: 62, heightPxMax: 74, linePx: 20, nameLinePx: 17 },
 };
 const row = { symbolGapPx: 7, nameGapPx: 5, lineGapPx: 3, coresPxMin: 118, copiesPxMin: 112, contentPxMax: 270 };
 const cell = { min: { width: 17, height: 11 }, max: { width: 76, height: 44 }, gapPx: 3, rackPxMin: 84 };

@@ -33,7 +33,7 @@ const style = { radius: 18, fontPx: 15, fontPxMin: 13 };
 /** The beads of the name servers are as large as beside a node of this radius. */
 const foldRadiusPx = 30;
 /** At the sides, it leaves room for arrows and for the marks of links. */
-const margins = { sidePx: 14, bottomPx: 6 };
+const margins = { sidePx: 14, bottomPx: 2 };
 const widthPxMax = 1_100;
 const growthRatio = 1.03;
 /** More beads stand in several rows, without room for a name under each. */

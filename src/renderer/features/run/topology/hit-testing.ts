@@ -91,7 +91,7 @@ const halfwayBonusRatio = 0.5;
  * hidden in a shared line.
  */
 function edgeDistances(
-	{ edges, items, sharedEdges, painted }: TopologyLayout,
+	{ edges, items, sharedEdges, painted, flowView }: TopologyLayout,
 	point: Point,
 	tolerance: number,
 ): number[] {
@@ -99,6 +99,8 @@ function edgeDistances(
 		if (painted?.undrawnEdges.has(edge)) return Number.POSITIVE_INFINITY;
 		const halfwayPx = distance(point, interpolate(items[a] as Point, items[b] as Point, 0.5));
 		const linePx = sharedEdges?.has(edge) ? Number.POSITIVE_INFINITY : distanceToPolyline(point, points);
+		// In racks, that point can lie on a rack's name, far from the link.
+		if (flowView?.racks !== undefined) return linePx;
 		return Math.min(linePx, halfwayPx * 2 - tolerance * halfwayBonusRatio);
 	});
 }
