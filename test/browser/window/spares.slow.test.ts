@@ -27,6 +27,7 @@ test("Select, Crash and the menu switch a spare on, Repair does not, and Undo ta
 	await driver.button("Undo").click();
 	await driver.waitForRowState("web-4", "off");
 
+	await driver.showDrawing();
 	await driver.button("Repair").click();
 	await click("web-4");
 	await expect.poll(() => driver.pageText()).toContain("web-4 is a spare that is off, and needs no repair");
