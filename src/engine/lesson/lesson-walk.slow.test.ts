@@ -185,7 +185,7 @@ test.each([1, 2, 3, 4])("with seed %i, a text names the node that the hidden fau
 	};
 	const fill = (text: string, atUs: number): string =>
 		simulator.run(fillPlaceholdersAt(text, { setup, seed, commands: [], atUs }), []);
-	expect(fill("{hiddenFault node}", 500_000)).toBe("");
+	expect(fill("{hiddenFault node}", 500_000)).toBe("…");
 	// Values are escaped for Markdown.
 	const name = fill("{hiddenFault node}", 2_100_000).replace("\\", "");
 	expect(name).toMatch(/^(web|db)-\d$/);

@@ -40,7 +40,11 @@ export class ComputerTruth {
 				const name = plan.names[Number(fields.name)] ?? "";
 				const readBody = () => asMap(decodeOrNull(event.body) ?? null);
 				if (kind === "computeFinished") this.computations.push({ node, fromUs: Number(fields.startedUs), toUs: atUs });
-				if (kind === "factStated" && name === "shell.line" && readBody().state === "running") this.lineStartUs = atUs;
+				if (kind === "factStated" && name === "shell.line") {
+					// A running line states the fact again whenever it prints.
+					const { state, printed, isResult } = readBody();
+					if (state === "running" && printed === undefined && isResult !== true) this.lineStartUs = atUs;
+				}
 				if (kind === "factStated" && name === "files.changing") {
 					const { id, path } = readBody();
 					this.paths.set(String(id), [...(this.paths.get(String(id)) ?? []), String(path)]);

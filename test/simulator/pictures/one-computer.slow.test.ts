@@ -146,8 +146,9 @@ function compareRun(faults: LabCase["faults"]): readonly ComputerState[] {
 		pictures.push({ atUs, drawn });
 	}
 	for (const { atUs, drawn } of pictures) {
+		// The laptop works too, as in `sort`, but it has no cores to draw.
 		const working = truth.computations.filter(
-			({ fromUs, toUs }) => fromUs < atUs && atUs < toUs && toUs - fromUs > taskWorkUsMin,
+			({ node, fromUs, toUs }) => node !== laptop && fromUs < atUs && atUs < toUs && toUs - fromUs > taskWorkUsMin,
 		);
 		for (const [node, { length }] of Map.groupBy(working, (computation) => computation.node))
 			expect(contentOf(drawn, node).tasks.length, `busy cores of node ${node} at ${atUs} µs`).toBeGreaterThanOrEqual(

@@ -57,9 +57,10 @@ test("a text keeps its byte order mark", () => {
 test("save without a file, or onto a directory, changes nothing", () => {
 	const computer = withFiles({ a: "old\n" });
 	computer.run("mkdir d");
-	expect(computer.run("save a")).toMatchObject({ state: "refused", lacksAttachment: true, changes: 0 });
-	expect(computer.run("save d", "new")).toMatchObject({ answer: "save: d: Is a directory", changes: 0 });
+	expect(computer.run("save a")).toMatchObject({ state: "refused", lacksAttachment: true });
+	expect(computer.run("save d", "new")).toMatchObject({ answer: "save: d: Is a directory" });
 	expect(computer.type("cat a")).toBe("old");
+	expect(computer.type("find d")).toBe("d");
 	expect(computer.problems).toEqual([]);
 });
 

@@ -161,7 +161,17 @@ test("marking tests each distinct program once with the key's seeds, and gives t
 	});
 	expect(markOf("Forgetful")?.test?.failure?.seed).toBeGreaterThanOrEqual(5_000_000);
 
-	const marked = await quorate("mark", handIns.path, "--key", "fixed.key.json", "--out", "marks.csv", "--threads", "1");
+	const marked = await quorate(
+		"mark",
+		handIns.path,
+		"--key",
+		"fixed.key.json",
+		"--out",
+		"marks.csv",
+		"--threads",
+		"1",
+		"--with-answers",
+	);
 	expect(marked.code, marked.err).toBe(0);
 	expect(await mark("marks", { threads: 1, run: () => expect.unreachable("every result is cached") })).toEqual(results);
 	const pageName =
