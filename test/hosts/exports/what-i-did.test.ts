@@ -87,7 +87,7 @@ test("a run with a fix names it as the window does, and only the value that it c
 	}
 });
 
-test("a lab's own fix has its title, and another value is told with the one that it replaces", () => {
+test("a lab's own fix is named by its title, and any other change by its old and new value", () => {
 	const told = (lab: string, overrides: Parameters<typeof labPlan>[1]) =>
 		settingsSentences({ plan: labPlan(lab, overrides), labText: labText(lab) });
 	expect(told("github-2018", { variant: "same-region" })).toBe(

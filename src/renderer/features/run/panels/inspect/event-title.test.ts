@@ -29,6 +29,6 @@ test.each([
 	["messageSent", { to: 1, inReplyTo: 7 }, "a sent a reply to b", "what.was"],
 	["messageDelivered", { from: 1 }, "a received a message from b", "what.was"],
 	["messageDropped", { to: 1, reason: "nodeDown" }, "A message from a to b was lost", "The receiver is down."],
-])("%s with %j is told as a sentence", (kind, fields, title, note) => {
+])("%s with %j has a sentence as its heading", (kind, fields, title, note) => {
 	expect(eventHeadline(makeEvent(kind, fields, ["x", "y"]), plan)).toEqual({ title, note });
 });
