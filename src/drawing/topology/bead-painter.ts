@@ -4,6 +4,7 @@ import { required } from "../../shared/errors.ts";
 import { type Box, overlapArea } from "../geometry/boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { loadTone, nodeTones } from "../node-state.ts";
+import { asPart, asPiece } from "./graph-part.ts";
 import { beadLegendPx, labelBox, lineHeight, notePx } from "./item-sizes.ts";
 import { boundaryBoxes } from "./link-annotations.ts";
 import { dimOpacity, isTroubled, type Painter, paintRings, textRun } from "./node-painter.ts";
@@ -28,13 +29,15 @@ const isSolid = (look: BeadLook): boolean => look.isFilled === true && !isOff(lo
 function paintDisc({ surface, palette }: Painter, { x, y, radius }: Circle, look: BeadLook): void {
 	const isHollow = look.isFilled === false && look.state === "up";
 	const colour = isHollow ? palette.faint : palette[nodeTones[look.state]];
-	surface.circle(x, y, radius, { fill: palette.raised });
-	surface.circle(x, y, radius, {
-		fill: colour,
-		fillOpacity: isSolid(look) ? 1 : isHollow ? 0 : 0.14,
-		stroke: colour,
-		widthPx: 2,
-		...(isOff(look) && { dash: [radius * 0.34, radius * 0.2] }),
+	asPiece(surface, "body", () => {
+		surface.circle(x, y, radius, { fill: palette.raised });
+		surface.circle(x, y, radius, {
+			fill: colour,
+			fillOpacity: isSolid(look) ? 1 : isHollow ? 0 : 0.14,
+			stroke: colour,
+			widthPx: 2,
+			...(isOff(look) && { dash: [radius * 0.34, radius * 0.2] }),
+		});
 	});
 	if (look.state === "down") paintCross(surface, { x, y, radius }, palette);
 }
@@ -46,7 +49,7 @@ function paintBead(painter: Painter, vertex: PlacedVertex, look: NodeLook): void
 	const { state, loadRatio } = look;
 	// A client's outline is a circle, too.
 	const symbol = { x, y, radius, role: "client", state };
-	paintRings(painter, symbol, look);
+	asPiece(surface, "ring", () => paintRings(painter, symbol, look));
 	surface.faded(look.isDimmed && !look.isSelected ? dimOpacity : 1, () => {
 		paintDisc(painter, vertex, look);
 		if (state === "down") return;
@@ -94,7 +97,7 @@ export function paintBeads(painter: Painter, scene: TopologyScene, linkBoxes: re
 		const vertex = required(vertices[item.vertices[0]], "a vertex");
 		const look = scene.nodes[item.vertices[0]];
 		if (look === undefined) continue;
-		paintBead(painter, vertex, look);
+		asPart(painter.surface, { kind: "node", vertex: item.vertices[0] }, () => paintBead(painter, vertex, look));
 		if (look.state === "up") continue;
 		const text = `${look.name} ${drawingLabels.nodeStates[look.state]}`;
 		const run = textRun(painter, text, notePx(style), nodeTones[look.state]);

@@ -2,6 +2,7 @@
  * Paints a node with its rings and its label: the name, then as much of state, clock skew, caption, load and queue as
  * fits. Pure.
  */
+
 import type { Tone } from "../../shared/view/view.ts";
 import type { Box } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
@@ -11,6 +12,7 @@ import type { DrawingColour, DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { splitGraphemes } from "../text/fit.ts";
 import { estimateWidth } from "../text/fonts.ts";
+import { asPiece } from "./graph-part.ts";
 import {
 	displayName,
 	type LabelSide,
@@ -55,6 +57,12 @@ export function textRun({ surface, palette }: Painter, text: string, sizePx: num
 		paint: ({ x, y }, anchor = "start") =>
 			surface.text(text, { ...style, anchor, x: x + widthPx * anchorRatios[anchor], y: y + sizePx * 0.35 }),
 	};
+}
+
+/** The name of a node or a frame, or the label of a link. */
+export function nameRun(painter: Painter, text: string, sizePx: number, tone: DrawingColour): Run {
+	const { widthPx, paint } = textRun(painter, text, sizePx, tone);
+	return { widthPx, paint: (at, anchor) => asPiece(painter.surface, "name", () => paint(at, anchor)) };
 }
 
 /** For a wrong clock that has no tag. */
@@ -190,7 +198,7 @@ export function fillLabel(painter: Painter, { label, side, item }: PlacedVertex,
 		label,
 		item.card?.noteCount ?? Math.round((label.bottom - label.top) / lineHeight(style)) - 1,
 	);
-	const name = textRun(painter, displayName(look.name), style.fontPx, "ink");
+	const name = nameRun(painter, displayName(look.name), style.fontPx, "ink");
 	const loadOffsetPx = side === "right" ? item.loadOffsetPx : undefined;
 	first.add(loadOffsetPx === undefined ? name : { ...name, widthPx: loadOffsetPx });
 	const suspicions = suspicionTexts(look);
@@ -279,9 +287,9 @@ export function paintNodeBody(
 		isFailing,
 		isCrowd,
 	};
-	paintRings(painter, symbol, look);
+	asPiece(surface, "ring", () => paintRings(painter, symbol, look));
 	const isDimmed = look.isDimmed === true && !look.isSelected;
-	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });
+	if (isDimmed) asPiece(surface, "body", () => paintOutline(surface, symbol, { fill: palette.paper }));
 	surface.faded(isDimmed ? dimOpacity : 1, () => paintNodeSymbol(surface, symbol, palette));
 	if (hasSuspicionBadge(look)) paintBadge(surface, { ...symbol, state: suspicionStateOf(look) }, "left", palette);
 	if (isTroubled(look)) paintAlertBadge(surface, badgeAt(symbol, "lowerRight"), palette);

@@ -3,11 +3,12 @@
 import { areaOf, type Box, centreOf, isWithin, overlapArea, polylineCrosses, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { Frame } from "../flow-view.ts";
+import { asPart, asPiece } from "../graph-part.ts";
 import { paintGroupIcon } from "../group-painter.ts";
 import { displayName, type LabelSide, labelBox, labelSides, lineHeight, notePx } from "../item-sizes.ts";
 import { boundaryBoxes } from "../link-annotations.ts";
 import { drawnSwitches, linkLines } from "../link-lines.ts";
-import { dimOpacity, Line, type Painter, textRun } from "../node-painter.ts";
+import { dimOpacity, Line, nameRun, type Painter, textRun } from "../node-painter.ts";
 import { paintNodeSymbol } from "../node-symbol.ts";
 import { isGroupDown, type TopologyScene } from "../topology-scene.ts";
 import { occupiedBoxes } from "../wiring-layout/placement.ts";
@@ -53,11 +54,11 @@ export function paintFrame(painter: Painter, frame: Frame, scene: TopologyScene)
 	const { group, nodes, heading } = frame;
 	const isDimmed = scene.isQuiet === true && nodes.every((node) => scene.nodes[node]?.isDimmed);
 	const line = new Line(heading.right - heading.left, layout.style);
-	line.add(textRun(painter, displayName(group.title), layout.style.fontPx, "ink"));
+	line.add(nameRun(painter, displayName(group.title), layout.style.fontPx, "ink"));
 	const state = stateOfFrame(frame, scene);
 	if (state !== undefined) line.add(textRun(painter, state, notePx(layout.style), "bad"));
 	surface.faded(isDimmed ? dimOpacity : 1, () => {
-		paintFrameBox(painter, frame, scene);
+		asPiece(surface, "body", () => paintFrameBox(painter, frame, scene));
 		const { y } = centreOf(heading);
 		line.paint(heading, y, "right");
 		const sizePx = notePx(layout.style);
@@ -74,9 +75,10 @@ export function paintRevealedSwitches(painter: Painter, scene: TopologyScene, ot
 	const taken = [...occupiedBoxes(layout), ...boundaryBoxes(layout), ...others];
 	return switches.flatMap((item) => {
 		const { x, y, role, name, body } = item;
-		paintNodeSymbol(surface, { x, y, role, radius: body.right - x }, palette);
+		const part = { kind: "node", vertex: item.vertices[0] } as const;
+		asPart(surface, part, () => paintNodeSymbol(surface, { x, y, role, radius: body.right - x }, palette));
 		if (layout.flowView?.frames.some(({ box }) => overlapArea(box, body) > 0)) return [body];
-		const run = textRun(painter, displayName(name), notePx(layout.style), "soft");
+		const run = nameRun(painter, displayName(name), notePx(layout.style), "soft");
 		const sizes = { body: sizeOf(body), label: { width: run.widthPx, height: lineHeight(layout.style) } };
 		const free = (Object.keys(labelSides) as LabelSide[])
 			.map((side) => labelBox({ x, y, side }, sizes))
@@ -84,7 +86,7 @@ export function paintRevealedSwitches(painter: Painter, scene: TopologyScene, ot
 		const box = free.find((spot) => !lines.some(({ points }) => polylineCrosses(points, spot))) ?? free[0];
 		if (box === undefined) return [body];
 		taken.push(box);
-		run.paint({ x: box.left, y: centreOf(box).y }, "middle");
+		asPart(surface, part, () => run.paint({ x: box.left, y: centreOf(box).y }, "middle"));
 		return [body, box];
 	});
 }
