@@ -10,7 +10,7 @@ import type { WhatIfSettings } from "../features/run/state/comparison/what-if.ts
 import { attemptToContinue } from "../features/run/state/outdated-session.ts";
 import { RunController } from "../features/run/state/run-controller.ts";
 import type { RunHost } from "../features/run/state/run-host.ts";
-import { isPlaying, type RunState, shownUs } from "../features/run/state/run-state.ts";
+import { isClosable, isPlaying, type RunState, shownUs } from "../features/run/state/run-state.ts";
 import type { Contrast } from "../features/start/state/contrasts.ts";
 import { defaultRunRequest, type StartableLab } from "../features/start/state/default-run.ts";
 import type { RunView } from "../state/contract-types.ts";
@@ -348,8 +348,8 @@ export class ComparisonController {
 		this.close();
 		// A story closes no sooner, or the second click of a double click would hit whatever was behind its button.
 		this.#app.store.set({ beside: new RunComparison([current, other], names, settings), dialog: null });
-		// The only tab that a comparison lacks.
-		if (current.state.tab === "branches") current.panels.showCluster();
+		// A comparison has no closable tabs.
+		if (isClosable(current.state.tab)) current.panels.showCluster();
 		return true;
 	}
 }

@@ -8,11 +8,13 @@ import { focusStage, isFocusLost } from "../../../parts/focus.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { strings } from "../../../strings.ts";
 import { TabRowEnd } from "../actions/TabRowMenu.tsx";
-import type { RunTab } from "../state/run-state.ts";
+import { type ClosableTab, isClosable, type RunTab } from "../state/run-state.ts";
 import { tabsOf } from "./tabs.ts";
 import { useOpenerFocus } from "./use-opener-focus.ts";
 
 const labels = strings.tabs;
+
+const anchorOf = (index: number): string => `--tab-${index}`;
 
 interface TabRowProps {
 	/** Controls that stay in the row whichever tab is selected. */
@@ -26,9 +28,9 @@ export function TabRow({ controls, children }: TabRowProps): ReactElement {
 	const tab = useRunState((state) => state.tab);
 	const mode = useRunState((state) => state.mode);
 	const side = useRunState((state) => state.side);
-	const hasBranchesTab = useRunState((state) => state.hasBranchesTab);
+	const openTabs = useRunState((state) => state.openTabs);
 	const [end, setEnd] = useState<HTMLElement | null>(null);
-	const tabs = tabsOf(run, { mode, hasBranchesTab });
+	const tabs = tabsOf(run, { mode, openTabs });
 	const previousTab = useRef(tab);
 	// A key or a link can replace the view that has the focus.
 	useEffect(() => {
@@ -39,13 +41,18 @@ export function TabRow({ controls, children }: TabRowProps): ReactElement {
 		<Tabs.Root className="tabbed" value={tab} onValueChange={(value) => run.panels.showTab(value as RunTab)}>
 			<div className="tab-row">
 				<Tabs.List className="line-tabs" aria-label={labels.label}>
-					{tabs.map((each) => (
-						<Tabs.Trigger key={each} value={each} className={each === "branches" ? "tab is-closable" : "tab"}>
+					{tabs.map((each, index) => (
+						<Tabs.Trigger
+							key={each}
+							value={each}
+							className={isClosable(each) ? "tab is-closable" : "tab"}
+							style={{ anchorName: anchorOf(index) }}
+						>
 							{labels.names[each]}
 						</Tabs.Trigger>
 					))}
 				</Tabs.List>
-				{tabs.includes("branches") && <CloseBranches />}
+				{tabs.map((each, index) => isClosable(each) && <CloseTab key={each} tab={each} anchor={anchorOf(index)} />)}
 				<div className="tab-row-end">{controls}</div>
 				<div className="tab-row-menu" ref={setEnd} />
 				{mode !== "comparing" && <FoldButton key={side} />}
@@ -59,15 +66,17 @@ export function TabRow({ controls, children }: TabRowProps): ReactElement {
 	);
 }
 
-function CloseBranches(): ReactElement {
+/** A tab list may contain only tabs, so the button follows the list, and the style sheet moves it onto its tab. */
+function CloseTab({ tab, anchor }: { readonly tab: ClosableTab; readonly anchor: string }): ReactElement {
 	const { panels } = useRun();
 	useOpenerFocus();
 	return (
 		<IconButton
 			icon={X}
-			label={labels.close(labels.names.branches)}
+			label={labels.close(labels.names[tab])}
 			className="button quiet icon tab-close"
-			onClick={() => panels.closeBranches()}
+			style={{ positionAnchor: anchor }}
+			onClick={() => panels.closeTab(tab)}
 		/>
 	);
 }

@@ -5,10 +5,10 @@ import type { RunState, RunTab } from "../state/run-state.ts";
 
 export function tabsOf(
 	{ plan, terminal }: RunController,
-	{ mode, hasBranchesTab }: Pick<RunState, "mode" | "hasBranchesTab">,
+	{ mode, openTabs }: Pick<RunState, "mode" | "openTabs">,
 ): readonly RunTab[] {
 	const tabs: RunTab[] = ["cluster", "timeline", "charts", "events"];
 	if (viewsForPlan(plan).length > 0) tabs.push("services");
-	if (mode !== "comparing") return hasBranchesTab ? [...tabs, "branches"] : tabs;
+	if (mode !== "comparing") return [...tabs, ...openTabs];
 	return terminal.isAvailable ? [...tabs, "terminal", "differences"] : [...tabs, "differences"];
 }

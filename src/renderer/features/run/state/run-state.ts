@@ -51,9 +51,16 @@ export type Selection =
 	| { readonly kind: "step"; readonly atUs: number; readonly text: string; readonly nodes: readonly number[] }
 	| null;
 
-/** The view that fills the main area. Only a comparison has `terminal` and `differences`. */
-export type RunTab =
-	"cluster" | "timeline" | "charts" | "events" | "services" | "branches" | "terminal" | "differences";
+/** Only a comparison has `terminal` and `differences`. */
+const fixedTabs = ["cluster", "timeline", "charts", "events", "services", "terminal", "differences"] as const;
+
+/** Joins the tab row when it is shown, and stays until the user closes it. */
+export type ClosableTab = "branches";
+
+/** The view that fills the main area. */
+export type RunTab = (typeof fixedTabs)[number] | ClosableTab;
+
+export const isClosable = (tab: RunTab): tab is ClosableTab => !fixedTabs.some((fixed) => fixed === tab);
 
 /** The list in the Events tab. */
 export type EventsView = "turningPoints" | "requests" | "steps" | "checks" | "all";
@@ -148,8 +155,8 @@ export interface RunState {
 	readonly positions: ReadonlyMap<number, Point>;
 	readonly lanes: LaneOrder;
 	readonly tab: RunTab;
-	/** Branches stays in the tab row until the user closes it. */
-	readonly hasBranchesTab: boolean;
+	/** In the order of their opening. */
+	readonly openTabs: readonly ClosableTab[];
 	/** Cluster shows tables in place of the drawing. */
 	readonly isTableShown: boolean;
 	readonly eventsView: EventsView;
@@ -239,7 +246,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		positions: new Map(),
 		lanes: initialOrder(plan.nodes.length),
 		tab: "cluster",
-		hasBranchesTab: false,
+		openTabs: [],
 		isTableShown: false,
 		eventsView: "turningPoints",
 		serviceView: "",

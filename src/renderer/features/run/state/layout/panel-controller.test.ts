@@ -27,12 +27,12 @@ test("Branches stays in the tab row until it is closed", () => {
 	const { store, panels } = setUp();
 	panels.showTab("branches");
 	panels.showTab("charts");
-	expect(store.get()).toMatchObject({ tab: "charts", hasBranchesTab: true });
-	panels.closeBranches();
-	expect(store.get()).toMatchObject({ tab: "charts", hasBranchesTab: false });
+	expect(store.get()).toMatchObject({ tab: "charts", openTabs: ["branches"] });
+	panels.closeTab("branches");
+	expect(store.get()).toMatchObject({ tab: "charts", openTabs: [] });
 	panels.showTab("branches");
-	panels.closeBranches();
-	expect(store.get()).toMatchObject({ tab: "cluster", hasBranchesTab: false });
+	panels.closeTab("branches");
+	expect(store.get()).toMatchObject({ tab: "cluster", openTabs: [] });
 });
 
 test("a new branch keeps the tab and its list, and another lab opens with Cluster", () => {

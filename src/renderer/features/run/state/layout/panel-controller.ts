@@ -3,7 +3,15 @@ import type { CallReply } from "../../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../../application/contract/client.ts";
 import type { Store } from "../../../../state/store.ts";
 import type { RunNotes } from "../notes/run-notes.ts";
-import type { EventsView, RunState, RunTab, SideView, TimeBase } from "../run-state.ts";
+import {
+	type ClosableTab,
+	type EventsView,
+	isClosable,
+	type RunState,
+	type RunTab,
+	type SideView,
+	type TimeBase,
+} from "../run-state.ts";
 
 interface PanelDependencies {
 	readonly client: LabClient;
@@ -24,15 +32,20 @@ export class PanelController {
 	}
 
 	showTab(tab: RunTab): void {
+		if (isClosable(tab)) this.addTab(tab);
 		this.#store.set({ tab });
-		if (tab !== "branches") return;
-		this.#store.set({ hasBranchesTab: true });
-		void this.refreshBranches();
+		if (tab === "branches") void this.refreshBranches();
 	}
 
-	closeBranches(): void {
-		const { tab } = this.#store.get();
-		this.#store.set({ hasBranchesTab: false, tab: tab === "branches" ? "cluster" : tab });
+	/** Puts a tab into the row without selecting it. */
+	addTab(tab: ClosableTab): void {
+		const { openTabs } = this.#store.get();
+		if (!openTabs.includes(tab)) this.#store.set({ openTabs: [...openTabs, tab] });
+	}
+
+	closeTab(closed: ClosableTab): void {
+		const { tab, openTabs } = this.#store.get();
+		this.#store.set({ openTabs: openTabs.filter((each) => each !== closed), tab: tab === closed ? "cluster" : tab });
 	}
 
 	/** Selects Cluster, with either its tables or its drawing. */
@@ -51,12 +64,12 @@ export class PanelController {
 
 	/** Keeps the arrangement of the screen when another run replaces the displayed one. */
 	adopt(previous: RunState): void {
-		const { tab, hasBranchesTab, isTableShown, eventsView, serviceView, timeBase, side } = previous;
+		const { tab, openTabs, isTableShown, eventsView, serviceView, timeBase, side } = previous;
 		const { lessonExperiment, isEveryEventChosen } = previous;
 		// A reopened session has restored its own dismissal.
 		const isExperimentDismissed = previous.isExperimentDismissed || this.#store.get().isExperimentDismissed;
 		if (previous.plan.labId === this.#store.get().plan.labId)
-			this.#store.set({ tab, hasBranchesTab, isTableShown, eventsView, lessonExperiment, isExperimentDismissed });
+			this.#store.set({ tab, openTabs, isTableShown, eventsView, lessonExperiment, isExperimentDismissed });
 		this.#store.set({ serviceView, timeBase, isEveryEventChosen });
 		const { run } = this.#store.get();
 		// A saved session may belong to another student.
