@@ -146,6 +146,7 @@ const health = [
 
 /** The checks agree with an audit of the nodes' real state, and every client recovers. */
 const serviceAudits = [
+	"test/programs/one-computer/map-reduce-under-faults.slow.test.ts",
 	"test/programs/one-computer/programs-under-faults.slow.test.ts",
 	"test/programs/one-computer/recorded-programs.slow.test.ts",
 	"test/programs/one-computer/runtime.slow.test.ts",
@@ -170,6 +171,7 @@ const serviceAudits = [
 	"test/simulator/audits/store.slow.test.ts",
 	"test/simulator/audits/tickets.slow.test.ts",
 	"test/simulator/services/one-computer-faults.slow.test.ts",
+	"test/simulator/services/one-computer-map-reduce.slow.test.ts",
 	"test/simulator/services/one-computer-python.slow.test.ts",
 ];
 

@@ -8,6 +8,11 @@ import type { FactValue } from "../../shared/fact.ts";
 import type { Condition, Operation, Versioned } from "../store/contract.ts";
 import type { jobRecorded } from "./fact-names.ts";
 
+/** The values of `program` for jobs that run Python. */
+export const pythonProgram = "python";
+export const mapProgram = "map";
+export const reduceProgram = "reduce";
+
 /** Its fields are described where it is published. */
 export type JobRecord = Omit<FactValue<typeof jobRecorded>, "key">;
 
@@ -124,12 +129,17 @@ export function withHandover(job: JobRecord, handover: TaskRecord["handover"]): 
 	return job.task === undefined ? job : { ...job, task: { ...job.task, handover } };
 }
 
-/** Equal for the main process of a Python program and the tasks of its pools. Null for other jobs. */
+/** Equal for all processes of one Python program or `mapreduce`. Null for other jobs. */
 export function programKeyOf({ task }: JobRecord): string | null {
 	return task?.home === undefined ? null : `${task.home.node} ${task.home.program}`;
 }
 
 /** The main process of a Python program has the number 0. */
-export function isPoolTask({ task }: JobRecord): boolean {
-	return (task?.home?.process ?? 0) > 0;
+export function isPoolTask({ program, task }: JobRecord): boolean {
+	return program === pythonProgram && (task?.home?.process ?? 0) > 0;
+}
+
+/** Other processes of its program keep their cores while they wait for it: the main process, or the reducers. */
+export function isAwaited(job: JobRecord): boolean {
+	return isPoolTask(job) || job.program === mapProgram;
 }

@@ -9,7 +9,7 @@ export type PythonUse = "none" | "possible" | "certain";
 /** @param name null if it is computed */
 function useOfCommand(name: string | null): PythonUse {
 	if (name === null || name === "sh" || name === "bash") return "possible";
-	if (name === "python" || name === "python3") return "certain";
+	if (name === "python" || name === "python3" || name === "mapreduce") return "certain";
 	if (!name.includes("/")) return "none";
 	return name.endsWith(".py") ? "certain" : "possible";
 }

@@ -52,6 +52,15 @@ export const ownCases: { readonly [word: string]: readonly OwnCase[] } = {
 	],
 	python: pythonCases("python"),
 	python3: pythonCases("python3"),
+	mapreduce: [
+		["touch m.py r.py a.txt; mkdir d", ""],
+		["mapreduce m.py r.py", /^mapreduce: an argument is missing\nusage: /],
+		["mapreduce a.txt m.py r.py", /^mapreduce: a.txt: the mapper must be a .py file\nusage: /],
+		["mapreduce m.py gone.py a.txt", "mapreduce: gone.py: No such file or directory"],
+		["mapreduce m.py r.py a.txt gone.txt", "mapreduce: gone.txt: No such file or directory"],
+		["mapreduce m.py r.py d", "mapreduce: d: Is a directory"],
+		["mapreduce -r 0 m.py r.py a.txt", "mapreduce: 0: expected a number of reducers from 1 to 24"],
+	],
 	ps: [
 		...running,
 		["ps aux", /^PID +CORES +DONE +COMMAND\n +1 .*primes 9000000\n +2 .*collatz 900000$/],

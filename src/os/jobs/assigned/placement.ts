@@ -4,7 +4,7 @@
  *
  * @source Dean and Ghemawat, MapReduce (OSDI 2004), sections 3.3 (re-execution), 3.4 (locality) and 3.6 (backup tasks)
  */
-import { isPoolTask, type JobRecord, programKeyOf, withHandover } from "../records.ts";
+import { isAwaited, type JobRecord, programKeyOf, withHandover } from "../records.ts";
 
 export interface PlacementInput {
 	/** The unfinished jobs, oldest first. */
@@ -125,19 +125,21 @@ function backUp(job: JobRecord, from: string, input: PlacementInput, free: FreeC
 }
 
 /**
- * A Python program holds a core while it waits for its pool. If none of its tasks has a core, it lends one of them its
- * own. Otherwise a few waiting programs could occupy the whole cluster for ever.
+ * A Python program holds a core while it waits for its pool, and a reducer while it waits for mappers. If none of those
+ * tasks has a core, it lends one of them its own. Otherwise a few waiting programs could occupy all cores for ever.
  * @param changes the new records so far, by id. The loans are added
  */
 function lendCores(jobs: readonly JobRecord[], changes: Map<string, JobRecord>, free: FreeCores): void {
 	const ownerOf = (job: JobRecord): string | null => (changes.get(job.id) ?? job).owner;
 	for (const [key, processes] of Map.groupBy(jobs, programKeyOf)) {
 		if (key === null) continue;
-		const main = processes.find((job) => !isPoolTask(job));
-		const tasks = processes.filter(isPoolTask);
-		const lender = main === undefined ? null : ownerOf(main);
+		const tasks = processes.filter(isAwaited);
+		const lender = processes
+			.filter((job) => !isAwaited(job))
+			.map(ownerOf)
+			.find((owner) => free.isLive(owner));
 		const [first] = tasks;
-		if (first !== undefined && free.isLive(lender) && tasks.every((task) => ownerOf(task) === null))
+		if (first !== undefined && lender !== undefined && tasks.every((task) => ownerOf(task) === null))
 			changes.set(first.id, assign(first, lender));
 	}
 }

@@ -13,7 +13,8 @@ import { stewardServiceName } from "../../files/blocks/block-server.ts";
 import type { WorkerConfig } from "../config.ts";
 import { isJobRequest, newMessage, statusMessage } from "../contract.ts";
 import { blockProcessed, coreUsed, type workerInspection } from "../fact-names.ts";
-import { isPoolTask, type JobRecord, programKeyOf, type VersionedJob } from "../records.ts";
+import { type FetchRequest, fetchMessage } from "../python/shuffle-protocol.ts";
+import { isAwaited, type JobRecord, programKeyOf, type VersionedJob } from "../records.ts";
 import { Runner, type RunnerDependencies, type RunnerObserver } from "../runner.ts";
 import { answerStatus, createDependencies, describeJob } from "../worker-basics.ts";
 import { Placer } from "./placer.ts";
@@ -48,6 +49,8 @@ export class AssignedWorker {
 			on: {
 				[newMessage]: (message: Message) => this.#onAssigned(message),
 				[statusMessage]: (message: Message) => answerStatus(this.#dependencies, message),
+				[fetchMessage]: (message: Message<FetchRequest>) =>
+					this.#ctx.reply(message, this.#dependencies.mapOutputs.answer(message.body)),
 			},
 			inspect: () => this.#inspect(),
 		};
@@ -79,8 +82,8 @@ export class AssignedWorker {
 	/** @returns -1 if there is none */
 	#findCore(job: JobRecord): number {
 		const free = this.#cores.findIndex((occupants) => occupants.length === 0);
-		if (free >= 0 || !isPoolTask(job)) return free;
-		const isParent = (other: JobRecord): boolean => !isPoolTask(other) && programKeyOf(other) === programKeyOf(job);
+		if (free >= 0 || !isAwaited(job)) return free;
+		const isParent = (other: JobRecord): boolean => !isAwaited(other) && programKeyOf(other) === programKeyOf(job);
 		return this.#cores.findIndex((occupants) => occupants.every((occupant) => isParent(occupant.job())));
 	}
 

@@ -8,12 +8,12 @@ import {
 	LineSplitter,
 	pieceLength,
 	processTimer,
+	replyTimeoutUs,
 	type SyncReply,
 	type SyncRequest,
 	syncMessage,
 } from "./protocol.ts";
 
-const timeoutUs = 1_500_000;
 /** A silent process still shows the home this often that it runs, and so learns of `kill` and `move`. */
 const heartbeatUs = 1_000_000;
 /** A process waits while the home lacks more of its effects. */
@@ -36,6 +36,7 @@ export class HomeLink {
 	#isReading = false;
 	#isCheckingJob = false;
 	#isClosed = false;
+	#partBytes: readonly number[] | null = null;
 	isStalled = false;
 
 	/** @param isStillMine reads the job's record */
@@ -53,7 +54,7 @@ export class HomeLink {
 
 	/** Runs until the link is closed. @param onSynced runs after each try */
 	*exchange(onSynced: () => Task): Task {
-		const isDue = (): boolean => this.#isClosed || this.#unsent !== "" || this.#lacksInput;
+		const isDue = (): boolean => this.#isClosed || this.#unsent !== "" || this.#lacksInput || this.#partBytes !== null;
 		for (;;) {
 			yield* this.#changed.waitUntil(isDue, { durationUs: heartbeatUs, timer: processTimer });
 			if (this.#isClosed) return;
@@ -71,6 +72,12 @@ export class HomeLink {
 		this.#dropAcknowledged();
 		this.#changed.notify();
 		yield* this.#changed.waitUntil(() => this.#isClosed || this.#unsent.length <= unsentLengthMax);
+	}
+
+	/** After a mapper's last effect. A repeat has no new effects, so this tells the home where the output is now. */
+	offerOutput(partBytes: readonly number[]): void {
+		this.#partBytes = partBytes;
+		this.#changed.notify();
 	}
 
 	/** @returns null if the link is closed */
@@ -105,7 +112,8 @@ export class HomeLink {
 
 	*#sync(): Task {
 		const { node, program, process } = this.#home;
-		const isReading = this.#lacksInput && this.#unsent.length <= pieceLength;
+		const isLastPiece = this.#unsent.length <= pieceLength;
+		const isReading = this.#lacksInput && isLastPiece;
 		const request: SyncRequest = {
 			program,
 			process,
@@ -114,8 +122,9 @@ export class HomeLink {
 			checksum: this.#checksum,
 			inputLength: this.#inputLength,
 			activity: isReading ? "reads" : this.isStalled ? "stalled" : "runs",
+			...(isLastPiece && this.#partBytes !== null && { partBytes: this.#partBytes }),
 		};
-		const options = { timeoutUs: timeoutUs + (isReading ? holdUs : 0) };
+		const options = { timeoutUs: replyTimeoutUs + (isReading ? holdUs : 0) };
 		const result = yield* this.#ctx.call<SyncReply>(node, syncMessage, request, options);
 		if (!result.ok) return this.#ctx.spawn(this.#checkJob());
 		if (result.body === null) {

@@ -1,100 +1,107 @@
 /** Runs a Python process on this machine, as the single step of a job. After a takeover, it begins again. */
-import {
-	type NodeContext,
-	type ProcessPause,
-	type ProcessSandbox,
-	processFuelPerUs,
-	type Task,
-} from "../../../core/node-api.ts";
+import { type NodeContext, type ProcessPause, processFuelPerUs, type Task } from "../../../core/node-api.ts";
 import { toBase64 } from "../../../shared/encoding/base64.ts";
-import { Condition } from "../../common/condition.ts";
-import { encodeUtf8, joinBytes } from "../../common/utf8.ts";
 import type { StoreClient } from "../../database/store-client.ts";
-import { readBlock } from "../../files/client/read-block.ts";
+import { type BlockReader, readBlocks, readSplit } from "./block-input.ts";
 import { HomeLink } from "./home-link.ts";
-import { type Home, type JournaledReply, processTimer, toAsciiJson } from "./protocol.ts";
-import type { ProcessEffect } from "./system-calls.ts";
+import { partitionLines, sortLines } from "./key-lines.ts";
+import { type MapOutputs, OutputCollector, successEffect } from "./map-outputs.ts";
+import { type Home, type JournaledReply, killedEffects, toAsciiJson } from "./protocol.ts";
+import { Shuffle } from "./shuffle.ts";
+import type { MapStage, ReduceStage, StartInfo } from "./system-calls.ts";
 
-const retryUs = 250_000;
 /** After a crash, the drawing shows a process only for a while after its last report. */
 const reportUs = 3_000_000;
-const parallelReadsMax = 8;
-/** That of a Unix process after SIGKILL. */
-export const killedStatus = 137;
+const sortedBytesPerUs = 2;
+
+export interface ProcessMachine {
+	readonly ctx: NodeContext;
+	readonly store: StoreClient;
+	readonly mapOutputs: MapOutputs;
+}
+
+type StartLine = readonly [monoUs: number, wallUs: number, readonly ["start", StartInfo]];
+
+function withInput([monoUs, wallUs, [, start]]: StartLine, input: Uint8Array): string {
+	return toAsciiJson([monoUs, wallUs, ["start", { ...start, stdin: toBase64(input) }]]);
+}
 
 /** The home ignores them if the process has exited by itself. */
 function lastEffects({ stop }: Extract<ProcessPause, { kind: "end" }>): readonly string[] {
-	const lines = stop === null ? [] : [stop.stack.trimEnd(), `Killed: ${stop.message}`].filter((line) => line !== "");
-	const printed = lines.map((line): ProcessEffect => ["stderr", toBase64(encodeUtf8(`${line}\n`))]);
-	return [...printed, ["exit", killedStatus] satisfies ProcessEffect].map(toAsciiJson);
+	return killedEffects(
+		stop === null ? [] : [stop.stack.trimEnd(), `Killed: ${stop.message}`].filter((line) => line !== ""),
+	);
 }
 
 class ProcessAttempt {
-	readonly #ctx: NodeContext;
-	readonly #store: StoreClient;
-	readonly #link: HomeLink;
+	readonly #parts: ProcessMachine & BlockReader;
+	readonly #home: Home;
+	/** Of a mapper's block. */
+	fetchedBytes = 0;
 
-	constructor(ctx: NodeContext, store: StoreClient, link: HomeLink) {
-		this.#ctx = ctx;
-		this.#store = store;
-		this.#link = link;
+	constructor(parts: ProcessMachine & BlockReader, home: Home) {
+		this.#parts = parts;
+		this.#home = home;
 	}
 
 	*run(): Task {
-		const start = yield* this.#link.readLine();
-		if (start === null) return;
-		const sandbox = this.#ctx.openProcess();
-		yield* this.#compute(sandbox, start);
-		sandbox.close();
+		const line = yield* this.#parts.link.readLine();
+		if (line === null) return;
+		const start = JSON.parse(line) as StartLine;
+		const [, , [, { stage }]] = start;
+		if (stage === undefined) yield* this.#execute(line);
+		else if (stage.kind === "map") yield* this.#map(start, stage);
+		else yield* this.#reduce(start, stage);
 	}
 
-	*#compute(sandbox: ProcessSandbox, start: string): Task {
-		const link = this.#link;
+	*#map(start: StartLine, stage: MapStage): Task {
+		const { link, mapOutputs } = this.#parts;
+		const { content, fetchedBytes } = yield* readSplit(this.#parts, stage);
+		this.fetchedBytes = fetchedBytes;
+		const collector = new OutputCollector();
+		// No line begins in a block that lies within a long one.
+		if (content.length === 0 && !stage.isFirst) yield* link.write(collector.filter([successEffect]));
+		else yield* this.#execute(withInput(start, content), collector);
+		if (collector.state !== "succeeded" || link.isClosed) return;
+		const parts = partitionLines(collector.output, stage.partCount);
+		mapOutputs.keep(this.#home, parts);
+		link.offerOutput(parts.map(({ length }) => length));
+	}
+
+	*#reduce(start: StartLine, stage: ReduceStage): Task {
+		const { ctx, link } = this.#parts;
+		const lines = yield* new Shuffle(ctx, link, this.#home, stage).run();
+		if (link.isClosed) return;
+		yield* ctx.compute(Math.ceil(lines.length / sortedBytesPerUs));
+		yield* this.#execute(withInput(start, sortLines(lines)));
+	}
+
+	*#execute(start: string, collector?: OutputCollector): Task {
+		const { ctx, link } = this.#parts;
+		const sandbox = ctx.openProcess();
 		for (let input: string | null = start; !link.isClosed;) {
 			const { effects, fuel, pause } = sandbox.step(input);
 			input = null;
-			yield* this.#ctx.compute(Math.ceil(fuel / processFuelPerUs));
+			yield* ctx.compute(Math.ceil(fuel / processFuelPerUs));
 			// The runtime writes only printable ASCII. The home ends a process that has written anything else.
-			yield* link.write(effects.map((effect) => (/[^ -~]/.test(effect) ? "" : effect)));
-			if (pause.kind === "end") return yield* link.write(lastEffects(pause));
+			const written = effects.map((effect) => (/[^ -~]/.test(effect) ? "" : effect));
+			if (pause.kind === "end") written.push(...lastEffects(pause));
+			yield* link.write(collector?.filter(written) ?? written);
+			if (pause.kind === "end" || (collector !== undefined && collector.state !== "running")) break;
 			if (pause.kind === "sleep") yield* link.sleep(pause.durationUs);
 			if (pause.kind === "read") input = yield* this.#readReply();
 		}
+		sandbox.close();
 	}
 
 	/** @returns null if the link is closed */
 	*#readReply(): Task<string | null> {
-		const line = yield* this.#link.readLine();
+		const line = yield* this.#parts.link.readLine();
 		if (line === null) return null;
 		const [monoUs, wallUs, reply] = JSON.parse(line) as [number, number, JournaledReply];
 		if (reply[0] !== "blocks") return line;
-		return JSON.stringify([monoUs, wallUs, ["ok", toBase64(yield* this.#readBlocks(reply[1]))]]);
-	}
-
-	/** Incomplete if the link is closed. */
-	*#readBlocks(blocks: readonly string[]): Task<Uint8Array> {
-		const [ctx, store, link] = [this.#ctx, this.#store, this.#link];
-		const contents = blocks.map((): Uint8Array => new Uint8Array());
-		const unread = [...blocks.entries()];
-		const finished = new Condition(ctx);
-		let readerCount = parallelReadsMax;
-		function* read(): Task {
-			for (let next = unread.shift(); next !== undefined && !link.isClosed; next = unread.shift()) {
-				const [index, block] = next;
-				const result = yield* readBlock(ctx, store, block);
-				link.isStalled = result === null;
-				if (result !== null) contents[index] = result.content;
-				else {
-					yield* ctx.sleep(retryUs, processTimer);
-					unread.push(next);
-				}
-			}
-			readerCount--;
-			finished.notify();
-		}
-		for (let count = 0; count < parallelReadsMax; count++) ctx.spawn(read());
-		yield* finished.waitUntil(() => readerCount === 0);
-		return joinBytes(contents);
+		const { content } = yield* readBlocks(this.#parts, reply[1]);
+		return JSON.stringify([monoUs, wallUs, ["ok", toBase64(content)]]);
 	}
 }
 
@@ -105,12 +112,12 @@ export interface ProcessJob {
 	report(): Task<unknown>;
 }
 
-/** @returns false if the job belongs to another machine now, or is to move there */
+/** @returns null if the job belongs to another machine now, or is to move there */
 export function* runProcess(
-	{ ctx, store }: { readonly ctx: NodeContext; readonly store: StoreClient },
+	{ ctx, store, mapOutputs }: ProcessMachine,
 	home: Home,
 	job: ProcessJob,
-): Task<boolean> {
+): Task<{ readonly fetchedBytes: number } | null> {
 	let isMine = true;
 	let reportedUs = ctx.monoUs();
 	const link = new HomeLink(ctx, home, function* () {
@@ -124,7 +131,8 @@ export function* runProcess(
 			yield* job.report();
 		}),
 	);
-	yield* new ProcessAttempt(ctx, store, link).run();
+	const attempt = new ProcessAttempt({ ctx, store, mapOutputs, link }, home);
+	yield* attempt.run();
 	yield* link.waitUntilClosed();
-	return isMine;
+	return isMine ? { fetchedBytes: attempt.fetchedBytes } : null;
 }

@@ -8,6 +8,24 @@ import { is, type SchemaType } from "../../../shared/encoding/value-schema.ts";
 /** The most workers of one pool. */
 export const workersMax = 400;
 
+/** `blocks` are its own and the file's later ones, in which its last line may end. */
+export type MapStage = {
+	readonly kind: "map";
+	readonly path: string;
+	readonly blocks: readonly string[];
+	readonly isFirst: boolean;
+	readonly partCount: number;
+};
+
+/** It reads the part with the number `part` from each of `maps`. */
+export type ReduceStage = {
+	readonly kind: "reduce";
+	readonly pid: number;
+	readonly reducer: number;
+	readonly part: number;
+	readonly maps: readonly number[];
+};
+
 /** The first input of a process is `["start", StartInfo]`. */
 export type StartInfo = {
 	readonly seed: readonly number[];
@@ -23,6 +41,8 @@ export type StartInfo = {
 	readonly isTerminal: { readonly stdin: boolean; readonly stdout: boolean };
 	/** For a task of a pool: the texts that its parent passed to `spawn`. */
 	readonly task: { readonly shared: string; readonly payload: string } | null;
+	/** For a task of `mapreduce`. Its machine then adds `stdin`, the whole standard input. */
+	readonly stage?: MapStage | ReduceStage;
 };
 
 export const fileCall = is.union(
@@ -67,7 +87,7 @@ export const processEffect = is.union(
 	 * numbers are their position and the file's size afterwards, unless they are appended.
 	 */
 	is.tuple(is.literal("unsaved"), is.string, is.string, is.nullable(is.tuple(is.number, is.number))),
-	/** From a task, for its parent. */
+	/** From a task of a pool, for its parent. From a task of `mapreduce`, a piece of its traceback. */
 	is.tuple(is.literal("result"), is.string),
 	/** The last effect. It also ends the tasks of a main process. */
 	is.tuple(is.literal("exit"), is.number),

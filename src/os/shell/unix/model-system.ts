@@ -158,6 +158,11 @@ export class ModelSystem implements System {
 		}));
 	}
 
+	startMapReduce(): Task<Process<PythonResult>> {
+		this.#beginRequest();
+		return this.startPython();
+	}
+
 	startFilter(filter: Filter, files: readonly FileEntry[]): Task<Process<readonly Tally[]>> {
 		this.#beginRequest();
 		const contents = files.map(({ path }) => this.#contentOf(path));

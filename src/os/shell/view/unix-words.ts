@@ -7,7 +7,7 @@ export const unixWords: readonly string[] = [
 	...["echo", "lorem", "seq", "head", "tail"],
 	...["sort", "uniq", "cut", "tr"],
 	...["wc", "grep", "words", "primes", "collatz"],
-	...["python", "python3", "sh", "bash"],
+	...["python", "python3", "mapreduce", "sh", "bash"],
 	...["ps", "top", "kill", "wait"],
 	...["nodes", "whereis", "move"],
 	...["clear", "history", "date", "sleep"],

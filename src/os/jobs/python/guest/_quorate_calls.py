@@ -24,6 +24,8 @@ class State:
     epoch_us = 0
     """The engine's offset between the clock wallUs and time.time()."""
     is_task = False
+    is_stage = False
+    """It is a mapper or a reducer."""
     is_muted = False
     """A task is repeating code that has already run, so it prints nothing and changes no file."""
 
@@ -44,6 +46,7 @@ def to_base64(data: Buffer) -> str:
 def read_start(line: str) -> dict[str, Any]:
     _, wall_us, (_, state.start) = _scan(line, 0)[0]
     state.is_task = state.start["task"] is not None
+    state.is_stage = "stage" in state.start
     state.epoch_us = round(time() - wall_us / 1e6) * 1_000_000
     return state.start
 

@@ -38,7 +38,7 @@ class Input(Device):
     received = b""
 
     def read(self, count: int) -> bytes:
-        if not self.rest and not state.is_task:
+        if not (self.rest or state.is_task or state.is_stage):
             save_files()
             self.rest = memoryview(from_base64(call("stdin")))
             self.received += self.rest
@@ -58,7 +58,7 @@ class Output(Device):
         data = lines = bytes(data)
         if state.is_muted:
             return len(data)
-        if state.is_task:
+        if state.is_task or (state.is_stage and self is stderr):
             start, newline, self.held = (self.held + data).rpartition(b"\n")
             lines = start + newline
         if lines:

@@ -15,6 +15,7 @@ from _quorate_disk import disk
 from _quorate_imports import set_up_imports
 from _quorate_library import prepare_library
 from _quorate_program import run_program
+from _quorate_stage import become_stage
 from _quorate_task import run_task
 from _quorate_tracebacks import describe_stop
 
@@ -33,6 +34,8 @@ def step(line: str) -> None:
     logging._startTime = time.time_ns()
     sys.argv, disk.directory = start["argv"], start["directory"]
     _quorate_open.connect_standard_streams(start["isTerminal"])
+    if state.is_stage:
+        become_stage()
     if not state.is_task:
         set_up_imports()
     emit("exit", run_task() if state.is_task else run_program())

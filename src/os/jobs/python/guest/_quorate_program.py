@@ -14,6 +14,7 @@ from _quorate_executor import finish_executors
 from _quorate_imports import OwnLoader, remember_source, sources
 from _quorate_open import flush_open_files, flush_standard_streams
 from _quorate_recursion import hide_current_frames
+from _quorate_stage import begin_last_words, print_last_line
 from _quorate_tracebacks import print_error
 
 INTERRUPTED_STATUS = 130
@@ -33,8 +34,12 @@ def run_main_file(name: str) -> None:
 def report_end(error: BaseException) -> int:
     """Returns the exit status."""
     flush_standard_streams()
+    if state.is_stage:
+        begin_last_words()
     if not isinstance(error, SystemExit):
         print_error(error)
+        if state.is_stage:
+            print_last_line()
         return INTERRUPTED_STATUS if isinstance(error, KeyboardInterrupt) else 1
     if isinstance(error.code, int | None):
         return (error.code or 0) & STATUS_MASK

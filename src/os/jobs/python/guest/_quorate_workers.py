@@ -25,6 +25,7 @@ WORKERS_MAX = 400
 LAZY_CALLS_MAX = 10_000
 """Taken from an iterator at once."""
 NESTED = "A worker cannot start a pool of its own. Let the main program submit all the calls."
+IN_STAGE = "A mapper or reducer cannot start a pool. mapreduce already runs many of them in parallel."
 
 
 class PoolAtImport(BaseException):
@@ -55,6 +56,8 @@ worker_numbers = itertools.count(1)
 
 
 def check_can_start_workers() -> None:
+    if state.is_stage:
+        raise NotImplementedError(IN_STAGE)
     if state.is_task:
         raise PoolAtImport() if state.is_muted else NotImplementedError(NESTED)
 

@@ -36,6 +36,7 @@ const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
 	["tree", "use find"],
 	["node nodejs deno java javac gcc g++ cc go cargo rustc ruby perl make", "only Python runs here; type python FILE"],
 	["pip pip3 conda npm apt", noPackages],
+	["hadoop mapred", "type mapreduce MAPPER REDUCER FILE"],
 	["py python2", "type python FILE"],
 	["upload", "drop the file on the terminal, or type save FILE"],
 	["cls", "use clear"],

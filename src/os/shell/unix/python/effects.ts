@@ -6,7 +6,8 @@ import type { FileRequest } from "./file-calls.ts";
 import type { UnsavedWrite } from "./unsaved-writes.ts";
 
 export type Effect =
-	| { readonly kind: "stdout" | "stderr"; readonly bytes: Uint8Array }
+	| { readonly kind: "stdout"; readonly bytes: Uint8Array }
+	| { readonly kind: "stderr"; readonly bytes: Uint8Array }
 	| { readonly kind: "fileCall"; readonly request: FileRequest }
 	| { readonly kind: "call"; readonly call: Exclude<SystemCall, FileCall> }
 	| { readonly kind: "unsaved"; readonly path: string; readonly write: UnsavedWrite }

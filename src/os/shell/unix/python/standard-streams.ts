@@ -12,9 +12,8 @@ export class StandardStreams {
 	readonly #captured: { readonly stream: Stream; readonly pieces: Uint8Array[] }[] = [];
 	/** Null: the terminal. */
 	#input: Uint8Array | null;
-	outputBytes = 0;
 
-	constructor(line: RunningLine, pid: number, { input, isCaptured }: PythonRun) {
+	constructor(line: RunningLine, pid: number, { input, isCaptured }: Pick<PythonRun, "input" | "isCaptured">) {
 		this.#line = line;
 		this.#pid = pid;
 		this.#input = input;
@@ -27,7 +26,6 @@ export class StandardStreams {
 	}
 
 	write(stream: Stream, bytes: Uint8Array): void {
-		this.outputBytes += bytes.length;
 		const last = this.#captured.at(-1);
 		if (!this.#isCaptured[stream]) this.show(bytes);
 		else if (last?.stream === stream) last.pieces.push(bytes);
