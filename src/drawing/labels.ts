@@ -34,9 +34,7 @@ export const drawingLabels = {
 	},
 	programFailures: { exception: "program error", hung: "program hung", outOfMemory: "out of memory" },
 	failing: "failing",
-	/** In place of "off", on the first spare of a run that can take commands. */
-	switchOnHint: "off: click to switch on",
-	shortSwitchOnHint: "off: click it",
+	addSpare: { server: "Add a server", machine: "Add a machine", client: "Add a client" },
 	/** A title may be a plural, but a sentence needs a singular. */
 	titledGroup: (title: string) => `the group “${title}”`,
 	ownLink: (fault: string) => `link ${fault}`,

@@ -57,10 +57,9 @@ export const isUnusedSpare = ({ nodes }: StateTimelineData, node: number): boole
 function selectNodes({ plan, data, segments, points, dropsPlainLanes, columns }: GroupingInput): readonly number[] {
 	const has = (node: number, test: (segment: Segment) => boolean): boolean => segments[node]?.some(test) === true;
 	const isEventful = (node: number): boolean => has(node, ({ look }) => look !== "plain");
-	const all = [...data.nodes.keys()];
+	const all = [...data.nodes.keys()].filter((node) => !isUnusedSpare(data, node));
 	const servers = all.filter((node) => !isOnlyWork(node, { data, segments }));
-	const inWindow = all.length <= unfoldedLanesMax || servers.length === 0 ? all : servers;
-	if (columns !== undefined) return inWindow.filter((node) => !isUnusedSpare(data, node));
+	if (columns !== undefined) return data.nodes.length <= unfoldedLanesMax || servers.length === 0 ? all : servers;
 	if (dropsPlainLanes && servers.some(isEventful)) return servers.filter(isEventful);
 	if (servers.length <= unfoldedLanesMax) return servers.length === 0 ? all : servers;
 	const isTelling = (node: number): boolean =>

@@ -184,7 +184,7 @@ function writeNote(
 	{ rows, arrows, undrawnFaultCount }: LaneSection,
 ): string {
 	const drawn = new Set(rows.flatMap(({ lane }) => lane.nodes));
-	const needsNoLane = (node: number): boolean => drawn.has(node) || (style === "window" && isUnusedSpare(data, node));
+	const needsNoLane = (node: number): boolean => drawn.has(node) || isUnusedSpare(data, node);
 	const absent = data.nodes.flatMap(({ isClient }, node) => (isClient || needsNoLane(node) ? [] : [node]));
 	const names =
 		nameNodes(plan, absent).find((text) => text.length <= noteNamesCharsMax) ?? strings.nodeCount(absent.length, plan);

@@ -99,7 +99,7 @@ export function paintBeads(painter: Painter, scene: TopologyScene, linkBoxes: re
 		if (look === undefined) continue;
 		asPart(painter.surface, { kind: "node", vertex: item.vertices[0] }, () => paintBead(painter, vertex, look));
 		if (look.state === "up") continue;
-		const text = `${look.name} ${drawingLabels.nodeStates[look.state]}`;
+		const text = item.tileText ?? `${look.name} ${drawingLabels.nodeStates[look.state]}`;
 		const run = textRun(painter, text, notePx(style), nodeTones[look.state]);
 		const sizes = {
 			body: { width: vertex.radius * 2, height: vertex.radius * 2 },

@@ -1,9 +1,11 @@
 /** Chooses between the flow view and the wiring, by one rule for the window, lessons, thumbnails and exports. Pure. */
 
 import type { Plan } from "../../shared/plan/plan.ts";
+import { sparesOf } from "../../shared/plan/spares.ts";
 import type { LabOutline } from "../../shared/view/outline.ts";
 import { type FlowLayoutRequest, layOutFlowView } from "./flow-layout/flow-layout.ts";
 import { stateWidthEm } from "./item-sizes.ts";
+import { findSpareTiles, spreadPositions } from "./spare-tiles.ts";
 import { type LayoutRequest, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { buildModel } from "./topology-model.ts";
 import { searchedItemsMax } from "./wiring-layout/arrange.ts";
@@ -42,13 +44,25 @@ export function startsWithWiring(plan: Plan, outline: LabOutline): boolean {
 	return switchPositions.length > 1 || linksNamedSwitches(plan) || findCycles(model).length > 0;
 }
 
-export interface ClusterLayoutRequest extends FlowLayoutRequest, Pick<LayoutRequest, "sharesLines"> {
+export interface ClusterLayoutRequest
+	extends Omit<FlowLayoutRequest, "tiles" | "hints">,
+		Pick<LayoutRequest, "sharesLines"> {
+	/** Default: all spares, as at the start of a run. */
+	readonly offSpares?: readonly number[] | undefined;
 	/** The user's choice. Default: `startsWithWiring`. */
 	readonly showsWiring?: boolean | undefined;
 }
 
 export function layOutCluster(request: ClusterLayoutRequest): TopologyLayout {
-	const { showsWiring = startsWithWiring(request.plan, request.outline), ...flowRequest } = request;
+	const { plan, outline, hidden = new Set() } = request;
+	const { showsWiring = startsWithWiring(plan, outline), offSpares = sparesOf(plan), ...rest } = request;
+	const tiles = findSpareTiles(
+		plan,
+		offSpares.filter((node) => !hidden.has(node)),
+	);
+	const hiddenSpares = offSpares.filter((node) => !tiles.has(node));
+	const hints = spreadPositions(plan, hiddenSpares);
+	const flowRequest = { ...rest, tiles, hints, hidden: new Set([...hidden, ...hiddenSpares]) };
 	if (!showsWiring) return layOutFlowView(flowRequest);
 	const { pinned = new Map(), radiusMax, sharesLines = true, ...wiring } = flowRequest;
 	const labels = { hasLoad: true, noteWidthEm: stateWidthEm, sharesLines };

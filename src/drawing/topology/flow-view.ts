@@ -53,6 +53,8 @@ export interface Card {
 	readonly gauges: readonly GaugeRoom[];
 	/** The first gauge's text shares the line of the name. */
 	readonly isTextBesideName: boolean;
+	/** A note takes the place of the first gauge's mark. */
+	readonly isNoteOnBar: boolean;
 	readonly queue: GaugeRoom | undefined;
 }
 

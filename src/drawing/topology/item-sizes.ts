@@ -225,7 +225,7 @@ export function hubSize({ name }: Item, style: TopologyStyle): ItemSize {
 export function itemSize(item: Item, context: SizeContext): ItemSize {
 	const { style, noteWidthEm, isWrapped } = context;
 	const square = (radius: number): Size => ({ width: radius * 2, height: radius * 2 });
-	const name = displayName(item.name);
+	const name = item.tileText ?? displayName(item.name);
 	switch (item.kind) {
 		case "node": {
 			const statusWidthEm = style.fontPx >= loadFontPxMin ? loadWidthEm : noteWidthEmMin;

@@ -26,6 +26,7 @@ import { noGroup } from "./partition/partition-groups.ts";
 import { paintFloor, paintGroupLetter, paintWall } from "./partition/partition-painter.ts";
 import { paintClock, paintLoadBar, paintMessage, paintQueueBadge } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
+import { isSpareTile } from "./topology-model.ts";
 import {
 	type DirectionState,
 	directionStates,
@@ -182,7 +183,9 @@ export interface LegendSource {
 export function legendOf(source: LegendSource): TopologyLegend {
 	const { layout, messages, forms = basicForms, isConeNarrowed = false } = source;
 	const scene = sceneForLayout(layout, source.scene);
-	const nodes = scene.nodes.filter((_, node) => layout.vertices[node] !== undefined);
+	const nodes = scene.nodes.filter(
+		(_, node) => layout.vertices[node] !== undefined && !isSpareTile(layout.vertices[node].item),
+	);
 	const lines = linkLines(layout, scene);
 	const strands = lines.flatMap((drawn) => drawn.strands);
 	const linkStates = new Set(strands.map(({ state }) => state));

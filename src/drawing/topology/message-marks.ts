@@ -9,6 +9,7 @@ import type { Lane } from "./flow-view.ts";
 import { type Clearance, clearOfNumbers, type StillMessage } from "./message-clearance.ts";
 import { noGroup } from "./partition/partition-groups.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
+import { isSpareTile } from "./topology-model.ts";
 
 export interface MessageMark<Flight> {
 	readonly flight: Flight;
@@ -69,6 +70,8 @@ function styleOf<Flight extends FlightInfo>(
 ): MessageStyle | undefined {
 	const { layout, positions, busyLanes, isWanted } = placement;
 	const { flowView, vertices } = layout;
+	// Such as health checks. A cross on the tile would look like a fault.
+	if (isSpareTile(vertices[flight.to]?.item)) return undefined;
 	const style = positions.styleOf(flight);
 	if (flowView?.outline.markedNames.includes(positions.nameOf(flight))) return { ...style, isMarked: true };
 	if (flowView === undefined || style.form === "held" || isCopy(flight) || isWanted?.(flight)) return style;

@@ -211,8 +211,6 @@ export function fillLabel(painter: Painter, { label, side, item }: PlacedVertex,
 	const variantsOf = (text: string): readonly string[] => (skew === "" ? abbreviations(text, isStumpUseful) : [text]);
 	if (state !== "down") for (const fault of look.faults ?? []) notes.addText([fault], "bad");
 	if (isDoubted) notes.addText([...suspicions, stateWord], "warning");
-	else if (look.offersSwitchOn)
-		notes.addText([drawingLabels.switchOnHint, drawingLabels.shortSwitchOnHint, stateWord], "quiet");
 	else if (caption !== undefined) notes.addText(variantsOf(caption.text), caption.tone);
 	else if (state !== "up") notes.addText([stateWord], nodeTones[state]);
 	if (loadRatio !== null && loadOffsetPx !== undefined) first.add(loadRun(painter, loadRatio, sizePx, first.roomPx));

@@ -1,7 +1,7 @@
 /**
  * The layout of a cluster's wiring, and the parts that the flow view shares with it. It fills the canvas, labels
- * overlap nothing, and links avoid unrelated nodes and all labels. Its shape depends only on the plan, and no state of a
- * run moves a node. Pure.
+ * overlap nothing, and links avoid unrelated nodes and all labels. Its shape depends only on the plan and on which
+ * nodes are drawn, so no fault moves a node. Pure.
  */
 
 import { required } from "../../shared/errors.ts";
@@ -26,6 +26,7 @@ import {
 	type ModelOptions,
 	type TopologyModel,
 	type TopologyPlan,
+	touchesSpareTile,
 } from "./topology-model.ts";
 import { type Arrangement, arrange, routeEdges, searchedItemsMax } from "./wiring-layout/arrange.ts";
 import { type Disc, type Fan, findDiscs, findFans } from "./wiring-layout/fans.ts";
@@ -152,7 +153,7 @@ const shift = <Value extends Point>(point: Value, px: number): Value => ({
 const lastShapes = new WeakMap<TopologyPlan, { readonly key: string; readonly shape: Arrangement["shape"] }>();
 
 function referenceShape(model: TopologyModel, plan: TopologyPlan): Arrangement["shape"] {
-	const key = model.items.map(({ kind, vertices }) => `${kind} ${vertices[0]}`).join();
+	const key = model.items.map(({ kind, vertices, tileText }) => `${kind} ${vertices[0]} ${tileText}`).join();
 	if (lastShapes.get(plan)?.key !== key)
 		lastShapes.set(plan, { key, shape: arrange(model, { ...reference, plan }).shape });
 	return lastShapes.get(plan)?.shape;
@@ -331,7 +332,8 @@ function describe(arrangement: Arrangement, { sharesLines }: LayoutRequest): Geo
 	const { plan, style } = context;
 	const places = arrangement.places.map((place) => shift(place, marginPx));
 	const items = placeItems(arrangement, places);
-	const edges = model.edges.map((edge, index): PlacedEdge => {
+	const edges = model.edges.flatMap((edge, index): PlacedEdge | [] => {
+		if (touchesSpareTile(model, edge)) return [];
 		const points = arrangement.routes[index]?.points.map((point) => shift(point, marginPx)) ?? [];
 		return {
 			...edge,
@@ -349,7 +351,7 @@ function describe(arrangement: Arrangement, { sharesLines }: LayoutRequest): Geo
 		...placeVerticesAndLinks(model, { items, edges }, context),
 		followsPositions: arrangement.shape?.followsPositions === true,
 		discs,
-		fans: sharesLines ? findFans(model, items, discs) : [],
+		fans: sharesLines ? findFans({ ...model, edges }, items, discs) : [],
 		boundary: undefined,
 	};
 }

@@ -38,7 +38,15 @@ export interface Item {
 	readonly hint: Point | undefined;
 	/** Links with at least one end at the item. */
 	readonly links: readonly number[];
+	/** Of a spare that is drawn as the tile which switches it on. */
+	readonly tileText?: string | undefined;
 }
+
+/** A tile is placed by its links, like the node that it will become, but they are not drawn. */
+export const isSpareTile = (item: Pick<Item, "tileText"> | undefined): boolean => item?.tileText !== undefined;
+
+export const touchesSpareTile = ({ items }: Pick<TopologyModel, "items">, { a, b }: Edge): boolean =>
+	isSpareTile(items[a]) || isSpareTile(items[b]);
 
 export const isGroupItem = ({ kind }: Pick<Item, "kind">): boolean => kind !== "node" && kind !== "switch";
 
@@ -64,6 +72,10 @@ export interface TopologyModel {
 
 export interface ModelOptions {
 	readonly hidden?: ReadonlySet<number>;
+	/** The texts of the spares that are drawn as tiles. */
+	readonly tiles?: ReadonlyMap<number, string>;
+	/** By node: replaces its position in the lab. */
+	readonly hints?: ReadonlyMap<number, Point>;
 	/** A group is expanded if this contains its first node. */
 	readonly expanded?: ReadonlySet<number>;
 	/** False gives every node its own place. */
@@ -139,7 +151,7 @@ export function globOf(names: readonly string[]): string {
 function createItem(
 	{ nodes, switches }: TopologyPlan,
 	vertices: Item["vertices"],
-	{ expanded, switchPositions }: ModelOptions,
+	{ expanded, switchPositions, tiles, hints: given }: ModelOptions,
 ): Omit<Item, "links"> {
 	const [first] = vertices;
 	const node = nodes[first];
@@ -150,25 +162,30 @@ function createItem(
 		return { kind: "switch", vertices, name, role: "switch", region, hint };
 	}
 	const members = vertices.map((vertex) => required(nodes[vertex], "a node"));
-	const hints = members.flatMap(({ position }) => (position === undefined ? [] : [{ x: position[0], y: position[1] }]));
+	const hints = vertices.flatMap((vertex) => {
+		const position = nodes[vertex]?.position;
+		return given?.get(vertex) ?? (position === undefined ? [] : { x: position[0], y: position[1] });
+	});
 	const item = {
 		vertices,
 		role: node.role,
 		region: node.region,
 		hint: hints.length === 0 ? undefined : centroid(hints),
 	};
-	if (vertices.length === 1) return { ...item, kind: "node", name: node.name };
+	if (vertices.length === 1) return { ...item, kind: "node", name: node.name, tileText: tiles?.get(first) };
 	return { ...item, kind: expanded?.has(first) ? "grid" : "summary", name: globOf(members.map(({ name }) => name)) };
 }
 
 export function buildModel(plan: TopologyPlan, options: ModelOptions): TopologyModel {
-	const { hidden, expanded, collapses = true, homes } = options;
+	const { hidden, expanded, collapses = true, homes, tiles } = options;
 	const vertices = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => vertex).filter(
 		(vertex) => !hidden?.has(vertex),
 	);
 	const foldOf = (node: number): NodeGroup | undefined =>
 		homes?.get(node)?.isFolded && !expanded?.has(node) ? homes.get(node) : undefined;
-	const nodes = vertices.filter((vertex) => vertex < plan.nodes.length && foldOf(vertex) === undefined);
+	const nodes = vertices.filter(
+		(vertex) => vertex < plan.nodes.length && foldOf(vertex) === undefined && !tiles?.has(vertex),
+	);
 	const leaderOf = new Map(
 		(collapses ? findGroups(plan, nodes) : []).flatMap((group) => group.map((node) => [node, group[0]] as const)),
 	);
@@ -177,7 +194,7 @@ export function buildModel(plan: TopologyPlan, options: ModelOptions): TopologyM
 	const items = groupBy(vertices, (vertex) => foldOf(vertex)?.id ?? leaderOf.get(vertex) ?? vertex).map(
 		(group): Item => ({
 			...createItem(plan, group, options),
-			...(foldOf(group[0]) && { kind: "folded", group: foldOf(group[0]) }),
+			...(foldOf(group[0]) && { kind: "folded", group: foldOf(group[0]), tileText: undefined }),
 			links: [...new Set(group.flatMap((vertex) => linksOfVertex[vertex] ?? []))],
 		}),
 	);

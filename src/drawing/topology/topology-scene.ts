@@ -76,8 +76,6 @@ export interface NodeLook extends Emphasis {
 	readonly faults?: readonly string[] | undefined;
 	/** It came back a short while ago, which may explain damage that has no other visible cause. */
 	readonly hasRestarted?: boolean;
-	/** Of the first spare that is off, where a click can switch it on. */
-	readonly offersSwitchOn?: boolean;
 	/** For a drawing without a run. */
 	readonly hidesState?: boolean;
 	/** Replaces the word for the state. */

@@ -82,6 +82,8 @@ export interface ExportLayoutOptions {
 	readonly radiusMax?: number;
 	/** Default: the nodes that the lab does not use. */
 	readonly hidden?: ReadonlySet<number>;
+	/** At the time of the picture. Default: all spares. */
+	readonly offSpares?: readonly number[];
 }
 
 /** The layout for a file, which cannot be clicked. So large groups are expanded, and those inside which a story plays. */
@@ -94,6 +96,7 @@ export function layOutForExport(
 		size = exportSize,
 		radiusMax,
 		hidden = findUnusedNodes(plan),
+		offSpares,
 	}: ExportLayoutOptions = {},
 ): TopologyLayout {
 	const hasStory = (nodes: readonly number[]): boolean =>
@@ -105,6 +108,7 @@ export function layOutForExport(
 		size,
 		radiusMax,
 		hidden,
+		offSpares,
 		expanded: new Set([...plan.nodes.keys()].filter((node) => !folded.has(node))),
 		pinned: fromSavedPositions(positions),
 	});

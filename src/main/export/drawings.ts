@@ -9,6 +9,7 @@ import { type DrawingPalette, type DrawingTheme, palettes } from "../../drawing/
 import { stateTimelineSvg } from "../../drawing/state-timeline/state-timeline-svg.ts";
 import type { TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../drawing/svg.ts";
+import { offSparesIn } from "../../drawing/topology/spare-tiles.ts";
 import { layOutForExport, topologySvg } from "../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import type { Story } from "../../shared/story/story.ts";
@@ -70,7 +71,11 @@ export function* topologyFile(source: ExportSource, filter: ExportFilter, option
 	const { story } = options;
 	const atUs = story?.atUs ?? options.atUs ?? rangeEndUs(source, filter);
 	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
-	const layout = layOutForExport(source.plan, outlineOf(source.plan), { positions: options.positions, story });
+	const layout = layOutForExport(source.plan, outlineOf(source.plan), {
+		positions: options.positions,
+		story,
+		offSpares: offSparesIn(snapshot.view),
+	});
 	const heading = buildHeading(source, drawingLabels.at(formatAccountTime(atUs)), filter.branch ?? 0);
 	const svg = topologySvg({
 		...snapshot,

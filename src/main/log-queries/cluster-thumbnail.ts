@@ -1,4 +1,5 @@
 /** Reduces the layout of a run's topology to the data of a thumbnail. */
+
 import type { CallReply } from "../../application/contract/calls.ts";
 import { thumbnailLinksMax, thumbnailNodesMax } from "../../application/contract/library-views.ts";
 import type { Box } from "../../drawing/geometry/boxes.ts";
@@ -10,6 +11,7 @@ import { isGroupItem } from "../../drawing/topology/topology-model.ts";
 import { findUnusedNodes } from "../../drawing/topology/unused-nodes.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { sparesOf } from "../../shared/plan/spares.ts";
 import { FileSummaries } from "../catalog/file-summaries.ts";
 
 type ClusterThumbnail = CallReply<"labs.list">["labs"][number]["cluster"];
@@ -64,7 +66,7 @@ function layOutThumbnail(request: ClusterLayoutRequest): ClusterThumbnail {
 
 /** A layout can take 0.3 s, so it is cached by topology: sessions of the same lab share it with that lab. */
 export function buildClusterThumbnail(plan: Plan, cache = new FileSummaries()): ClusterThumbnail {
-	const hidden = findUnusedNodes(plan);
+	const hidden = new Set([...findUnusedNodes(plan), ...sparesOf(plan)]);
 	const outline = outlineLab(plan, captionsByName);
 	const topology = {
 		outline,

@@ -366,9 +366,12 @@ export class WindowDriver {
 	/** Page coordinates of a node, after pending layout and drawing. */
 	async positionOf(node: string): Promise<Point> {
 		const names = await this.nodeNames();
+		if (!names.includes(node)) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
+		// Spares that are off have no rows of their own.
+		const index = Number(
+			await this.page.locator("tr[data-node]", { has: this.button(node) }).getAttribute("data-node"),
+		);
 		await this.showDrawing();
-		const index = names.indexOf(node);
-		if (index < 0) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
 		return this.positionOfIndex(index);
 	}
 

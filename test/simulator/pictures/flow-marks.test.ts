@@ -139,9 +139,10 @@ const sampledLabs = sample(labIds, [
 
 test.each(sampledLabs)("in %s, a fault of any node or link adds a mark in a warning's colour", (lab) => {
 	const given = labPlan(lab, { freePlay: true });
-	const layout = layOutRun(given, flowCanvases["1024x768"]);
-	// Without services, nothing but the fault can change the picture.
-	const plan = { ...given, story: [], checks: [], nodes: given.nodes.map((node) => ({ ...node, services: [] })) };
+	const layout = layOutRun(given, flowCanvases["1024x768"], { offSpares: [] });
+	// Without services, nothing but the fault can change the picture. Spares are drawn only when they are on.
+	const nodes = given.nodes.map(({ startsOff: _startsOff, ...node }) => ({ ...node, services: [] }));
+	const plan = { ...given, story: [], checks: [], nodes };
 	const alarmCount = (markup: string): number =>
 		markup.split(new RegExp(`${palettes.light.bad}|${palettes.light.warning}|${palettes.light.quiet}`)).length;
 	const calmCount = alarmCount(paintScene(layout, describeStartingScene(plan, "up")).markup);

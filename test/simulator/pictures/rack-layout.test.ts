@@ -160,7 +160,7 @@ test("the note after a copy is about that copy, or names the task", () => {
 	expect(notesOf(takeover, copy)).toEqual(["new copy"]);
 });
 
-test("each name server has its rack's name under it, and those that are down are counted", () => {
+test("each name server has its own name under it, and those that are down are counted", () => {
 	const plan = planOfShape(usual);
 	const intact = describeStartingScene(plan, "up");
 	const nameServers = [...plan.nodes.keys()].filter((node) => plan.nodes[node]?.role === "names");
@@ -175,7 +175,7 @@ test("each name server has its rack's name under it, and those that are down are
 			const { x, y } = required(layout.vertices[node], "the bead");
 			return texts.find(({ box }) => box.left < x && x < box.right && box.top > y)?.text;
 		});
-		expect(under).toEqual(["Rack A", "Rack B", "Rack C"]);
+		expect(under).toEqual(["names-1", "names-2", "names-3"]);
 		expect(texts.map(({ text }) => text)).toContain("1 down");
 	}
 });

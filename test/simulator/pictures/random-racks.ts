@@ -145,7 +145,7 @@ export function randomRackScene(plan: Plan, choices: Choices): TopologyScene {
 	return {
 		...scene,
 		nodes: scene.nodes.map((look) =>
-			choices.oneIn(5) ? { ...look, state: choices.pick(nodeStates), offersSwitchOn: true } : look,
+			choices.oneIn(5) ? { ...look, state: choices.pick(nodeStates) } : look,
 		),
 		links: scene.links.map((look) => (choices.oneIn(15) ? cut : look)),
 		computer: randomContent(plan, choices),

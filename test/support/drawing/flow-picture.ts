@@ -7,7 +7,7 @@ import { palettes } from "../../../src/drawing/palette.ts";
 import type { PathPlacement, ShapeStyle, TextStyle } from "../../../src/drawing/surface.ts";
 import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
 import { estimateWidth } from "../../../src/drawing/text/fonts.ts";
-import { type FlowLayoutRequest, layOutFlowView } from "../../../src/drawing/topology/flow-layout/flow-layout.ts";
+import { type ClusterLayoutRequest, layOutCluster } from "../../../src/drawing/topology/cluster-layout.ts";
 import { nodeOutlines } from "../../../src/drawing/topology/node-symbol.ts";
 import { paintBoundaryLabel } from "../../../src/drawing/topology/partition/partition-painter.ts";
 import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
@@ -32,8 +32,9 @@ export const rackCanvases = {
 	"1024x768": { width: 571, height: 544 },
 } as const;
 
-export function layOutRun(plan: Plan, size: Size, options: Partial<FlowLayoutRequest> = {}): TopologyLayout {
-	return layOutFlowView({
+export function layOutRun(plan: Plan, size: Size, options: Partial<ClusterLayoutRequest> = {}): TopologyLayout {
+	return layOutCluster({
+		showsWiring: false,
 		plan,
 		size,
 		outline: outlineLab(plan, captionsByName),

@@ -8,7 +8,7 @@ import type { Size } from "../../geometry/boxes.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
 import { searchedItemsMax } from "../wiring-layout/arrange.ts";
-import { type Block, type BlockSource, canSplit, type Structure } from "./blocks.ts";
+import { type Block, type BlockSource, canSplit, isLongFan, type Structure } from "./blocks.ts";
 import { type Composition, joinTester } from "./compose.ts";
 import type { Axis } from "./pieces.ts";
 import { type ShelfForm, shelfRoom } from "./shelf-rooms.ts";
@@ -95,6 +95,7 @@ const costs = {
 	againstHint: 12,
 	low: 0.6,
 	nudge: 5,
+	flatFan: 0.5,
 	splitTier: 7,
 	asideInTier: 3,
 	oneCorner: 2,
@@ -150,6 +151,8 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 		[0, along(axis)],
 		followsPositions ? [costs.nudge, { ...along(axis), mayNudge: true }] : turned,
 	];
+	const flatFans: readonly Choice[] =
+		!followsPositions && tiers.some(isLongFan) ? [[costs.flatFan, { flattensFans: true }]] : [];
 	const hasGrids = outline.places.some(({ kind }) => kind !== "bar");
 	return [
 		outline.isBare && followsPositions ? bareLabelChoices : labelChoices,
@@ -161,7 +164,11 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 			[0, { isLow: false }],
 			[costs.low, { isLow: true }],
 		],
-		[[0, {}], ...lengths.map((tierLengthMax, index): Choice => [costs.splitTier + index, { tierLengthMax }])],
+		[
+			[0, {}],
+			...flatFans,
+			...lengths.map((tierLengthMax, index): Choice => [costs.splitTier + index, { tierLengthMax }]),
+		],
 	];
 }
 

@@ -6,7 +6,7 @@ import type { Calls, LabOutline, NodeGroup } from "../../../shared/view/outline.
 import type { ShelfPlace } from "../../../shared/view/shelves.ts";
 import type { Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
-import { centroid, globOf, type Item, isGroupItem, type TopologyModel } from "../topology-model.ts";
+import { centroid, globOf, type Item, isGroupItem, isSpareTile, type TopologyModel } from "../topology-model.ts";
 import { families, findMeshes, findNodeCycles, findRings } from "../wiring-layout/rings.ts";
 import { hintedPositions } from "../wiring-layout/unit-positions.ts";
 import { callsBetween, rankInTiers } from "./ranks.ts";
@@ -45,14 +45,24 @@ export interface BlockSource {
 
 const ringSizeMin = 3;
 /** More equal nodes than this share a frame, and one flow. */
-const fanSizeMax = 8;
+const fanSizeMax = 10;
+const wholeTierLengthMax = 8;
+const longFanSizeMin = 7;
 
 export const isClient = ({ role }: Pick<Item, "role">): boolean => shapeForRole(role) === "circle" || role === "laptop";
+
+export const isTileBlock = (block: Block | undefined): boolean => block?.kind === "item" && isSpareTile(block.item);
+
+/** More equal nodes than a column has room for at their full size. */
+export function isLongFan(tier: readonly Block[]): boolean {
+	const roles = tier.flatMap((block) => (block.kind === "item" && block.item.kind === "node" ? block.item.role : []));
+	return tier.length >= longFanSizeMin && roles.length === tier.length && new Set(roles).size === 1;
+}
 
 /** A short tier of different nodes stays whole, because each has lines of its own that would cross the other half. */
 export function canSplit(tier: readonly Block[]): boolean {
 	const roles = tier.flatMap((block) => (block.kind === "item" && block.item.kind === "node" ? block.item.role : []));
-	return tier.length > fanSizeMax || new Set(roles).size <= 1;
+	return tier.length > wholeTierLengthMax || new Set(roles).size <= 1;
 }
 
 /** Where the services declare no calls, the work is taken to spread from the clients along the links. */
@@ -113,7 +123,8 @@ function familyGroups({ model, outline, homes }: BlockSource): ReadonlyMap<numbe
 			.map((item) => required(model.items[item], "an item"))
 			.filter(({ vertices }) => !homes.has(vertices[0]));
 		const nodes = items.map(({ vertices }) => vertices[0]);
-		if (nodes.length <= fanSizeMax || new Set(nodes.map((node) => hintedTierOf(outline, [node]))).size > 1) return [];
+		const fanSize = items.filter((item) => !isSpareTile(item)).length;
+		if (fanSize <= fanSizeMax || new Set(nodes.map((node) => hintedTierOf(outline, [node]))).size > 1) return [];
 		const name = globOf(items.map((item) => item.name));
 		return [{ id: `family:${nodes[0]}`, title: name, name, nodes, isFolded: false }];
 	});

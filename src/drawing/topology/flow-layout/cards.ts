@@ -15,7 +15,7 @@ import {
 	type SizeContext,
 } from "../item-sizes.ts";
 import { symbolExtent } from "../node-symbol.ts";
-import { type Item, isGroupItem } from "../topology-model.ts";
+import { type Item, isGroupItem, isSpareTile } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { movePiece, type Piece, pieceOf } from "./pieces.ts";
 import { groupShelfRooms, type ShelfContext, shelfRoom, stackShelves, stackSize } from "./shelf-rooms.ts";
@@ -27,6 +27,7 @@ const labelForms = {
 	wrapped: { widthEm: 7.7, noteCount: 2 },
 	narrow: { widthEm: 3.9, noteCount: 2 },
 	brief: { widthEm: 4.2, noteCount: 1 },
+	flat: { widthEm: 9.5, noteCount: 1 },
 } as const;
 export type LabelForm = keyof typeof labelForms;
 
@@ -56,6 +57,8 @@ const radiusPxMin = 13;
 const labelGap = { px: 6, radiusRatio: 0.26 };
 /** Room for a gauge's shortest text. */
 const gaugeTextEm = 7;
+/** Room for a short one, such as "100% busy". */
+const flatGaugeTextEm = 6;
 const bar = { heightEm: 0.9, widthEmMax: 9.5 };
 const grids = {
 	cells: { aspectRatio: 3.6, pitchEm: 1.35, areaEm2Max: 110 },
@@ -90,10 +93,17 @@ interface MeasuredCard {
 function measureCard(item: Item, context: CardContext): MeasuredCard {
 	const { style } = context;
 	const em = notePx(style);
-	const places = context.places.filter(({ node }) => node === item.vertices[0]);
-	const nameWidth = estimateWidth(displayName(item.name), style.fontPx);
+	const isOwn = (node: number | undefined): boolean => node === item.vertices[0] && !isSpareTile(item);
+	const places = context.places.filter(({ node }) => isOwn(node));
+	const nameWidth = estimateWidth(item.tileText ?? displayName(item.name), style.fontPx);
+	const isFlat = context.labels === "flat" && places.length > 0;
+	const besideNamePx = nameWidth + em * (isFlat ? flatGaugeTextEm : gaugeTextEm + 0.4);
 	const textWidthFor = (form: LabelForm): number =>
-		Math.max(nameWidth, em * labelForms[form].widthEm, places.length > 0 ? em * gaugeTextEm : 0);
+		Math.max(
+			isFlat ? besideNamePx : nameWidth,
+			em * labelForms[form].widthEm,
+			places.length > 0 ? em * gaugeTextEm : 0,
+		);
 	const rooms = places.map((place) => gaugeRoom(place, textWidthFor(context.labels), context));
 	const queue = rooms.find(({ form }) => form === "queue");
 	const isTooNarrow =
@@ -104,19 +114,20 @@ function measureCard(item: Item, context: CardContext): MeasuredCard {
 		.filter((place) => place !== queue?.place)
 		.map((place) => gaugeRoom(place, textWidthFor(form), { ...context, hasQueues: false }));
 	const shelves = context.shelves
-		.filter(({ owner, nodes }) => owner === "node" && nodes[0] === item.vertices[0])
+		.filter(({ owner, nodes }) => owner === "node" && isOwn(nodes[0]))
 		.map((place) => shelfRoom(place, context, textWidthFor(form)));
 	const stack = stackSize(shelves);
 	const width = Math.max(textWidthFor(form), stack.width, ...gauges.map((gauge) => gauge.width));
-	const isTextBesideName = gauges.length > 0 && shelves.length === 0 && nameWidth + em * (gaugeTextEm + 0.4) <= width;
+	const isTextBesideName = gauges.length > 0 && shelves.length === 0 && besideNamePx <= width;
 	const { noteCount } = labelForms[form];
-	const lineCount = 1 + noteCount + gauges.length - Number(isTextBesideName);
+	const isNoteOnBar = isFlat && isTextBesideName;
+	const lineCount = 1 + noteCount + gauges.length - Number(isTextBesideName) - Number(isNoteOnBar);
 	const height = gauges.reduce((sum, gauge) => sum + gauge.height + gaugeGapPx * 2, lineCount * lineHeight(style));
 	const isCrowd = item.vertices[0] === context.crowd;
 	const ratio = isCrowd ? radiusRatios.crowd : shapeForRole(item.role) === "diamond" ? radiusRatios.diamond : 1;
 	const radius = Math.max(radiusPxMin, style.radius * ratio * context.symbolRatio);
 	return {
-		card: { radius, isCrowd, noteCount, gauges, isTextBesideName, queue },
+		card: { radius, isCrowd, noteCount, gauges, isTextBesideName, isNoteOnBar, queue },
 		label: { width, height: height + stack.height },
 		shelves,
 	};

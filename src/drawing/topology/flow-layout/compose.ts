@@ -8,7 +8,7 @@ import { estimateWidth } from "../../text/fonts.ts";
 import type { Frame } from "../flow-view.ts";
 import { displayName, type LabelSide, labelSides, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
 import { centroid } from "../topology-model.ts";
-import { type Block, canSplit, type Tiers } from "./blocks.ts";
+import { type Block, canSplit, isLongFan, isTileBlock, type Tiers } from "./blocks.ts";
 import { type CardContext, itemPiece, type LabelForm } from "./cards.ts";
 import {
 	type Axis,
@@ -23,6 +23,7 @@ import {
 	pointOn,
 	scatter,
 	splitEvenly,
+	withLead,
 } from "./pieces.ts";
 import { ringPiece } from "./ring-piece.ts";
 import {
@@ -48,6 +49,8 @@ export interface Composition extends CardContext {
 	readonly members: MemberForm;
 	/** Blocks that overlap at the lab's positions may move a little. */
 	readonly mayNudge?: boolean;
+	/** Keeps a long fan in one column, with small symbols and flat labels. */
+	readonly flattensFans?: boolean;
 	/** Longer tiers are split. */
 	readonly tierLengthMax: number;
 	/** Spare room that rings, and the tiers inside frames, may take. */
@@ -65,6 +68,12 @@ const innerGap = { ratio: 0.7, extraPxMax: 90, siblingExtraRatio: 0.5 };
 /** Leaves room for a wall. */
 const siblingGap = { boxPx: 4, corePx: 16, joinedPx: 56, pxMax: 190, framesPxMax: 44 };
 const frame = { paddingPx: 8, headingGapPx: 8, besideTitleEm: 3.8, iconEm: 1.3, symbolRatio: 0.8, ringRatio: 1.45 };
+/** Its symbols share this much of the canvas's height. */
+const flatFan = { heightRatio: 0.93, corePx: 7, symbolRatioMax: 0.85 };
+/** In front of a long fan, so that its outer lines need not turn steeply. */
+const fanLeadPx = 56;
+/** Keeps a label's bar away from the symbol in the next column. */
+const gridColumnGapPx = 18;
 const hubLinesMin = 4;
 const scatterGaps = { boxPx: 6, corePx: 22 };
 const scatterGrowth = { startPx: 80, ratio: 1.15, pxMax: 3_000, aspectRatio: 1.8 };
@@ -121,7 +130,10 @@ function memberGrid(blocks: readonly Block[], composition: Composition): Piece {
 			blocks.some((block) => composition.areJoined(required(blocks[0], "a block"), block)) ? "corePx" : "boxPx"
 		];
 	const symbolPx = composition.style.radius * composition.symbolRatio * 2;
-	const pitch = { x: cell.width + gapPx, y: Math.max(cell.height + gapPx * 2, symbolPx * frame.ringRatio) };
+	const pitch = {
+		x: cell.width + (side === "right" ? gridColumnGapPx : gapPx),
+		y: Math.max(cell.height + gapPx * 2, symbolPx * frame.ringRatio),
+	};
 	return joinPieces(
 		pieces.map((piece, index) =>
 			movePiece(piece, { x: (index % columns) * pitch.x, y: Math.floor(index / columns) * pitch.y }),
@@ -217,9 +229,15 @@ function freeSide(sides: readonly LabelSide[], directions: readonly Point[]): La
 	return required(sides[lineCounts.indexOf(Math.min(...lineCounts))], "a side");
 }
 
-function tierPieces(tiers: Tiers, index: number, composition: Composition): readonly Piece[] {
-	const { axis, areJoined, isLow } = composition;
+const isFlatFan = (tier: readonly Block[], { flattensFans, axis }: Composition): boolean =>
+	flattensFans === true && axis === "x" && isLongFan(tier);
+
+function tierPieces(tiers: Tiers, index: number, given: Composition): readonly Piece[] {
 	const tier = required(tiers[index], "a tier");
+	const symbolPx = (given.canvas.height * flatFan.heightRatio) / tier.length - flatFan.corePx;
+	const symbolRatio = Math.min(flatFan.symbolRatioMax, symbolPx / 2 / given.style.radius);
+	const composition: Composition = isFlatFan(tier, given) ? { ...given, labels: "flat", symbolRatio } : given;
+	const { axis, areJoined, isLow } = composition;
 	const preferredSides = (block: Block): readonly LabelSide[] => {
 		if (axis === "y") return tier.length === 1 ? ["right", "left"] : ["below", "above", "right", "left"];
 		const isLast = index === tiers.length - 1 && !composition.outwardsFrom?.(block).length;
@@ -265,7 +283,8 @@ export function composeTiers(given: Tiers, composition: Composition, room: Size 
 	const lines = tiers.map((tier, index) => {
 		const hasFrames = tier.every(({ kind }) => kind === "frame");
 		const isJoined = tier.some((block) => tier.some((other) => areJoined(block, other)));
-		const corePx = isJoined && !hasFrames ? siblingGap.joinedPx : siblingGap.corePx;
+		const plainPx = isFlatFan(tier, composition) ? flatFan.corePx : siblingGap.corePx;
+		const corePx = isJoined && !hasFrames ? siblingGap.joinedPx : plainPx;
 		const stretch = room && {
 			corePxMax: hasFrames ? siblingGap.framesPxMax : siblingGap.pxMax,
 			lengthPx: room[length],
@@ -277,7 +296,17 @@ export function composeTiers(given: Tiers, composition: Composition, room: Size 
 			corePx: corePx + extraPx * innerGap.siblingExtraRatio,
 			...(stretch && { stretch }),
 		};
-		return lineUp(pieces, across, spacing);
+		// A fan stays symmetric, because no line leads to its tile.
+		const line = lineUp(
+			pieces,
+			across,
+			spacing,
+			Math.max(
+				0,
+				tier.findLastIndex((block) => !isTileBlock(block)),
+			),
+		);
+		return axis === "x" && index > 0 && isLongFan(tier) ? withLead(line, fanLeadPx) : line;
 	});
 	// The tiers share a middle line, unless that would push one of them out of the room.
 	const longest = lines.toSorted((a, b) => sizeOf(b.box)[length] - sizeOf(a.box)[length])[0];

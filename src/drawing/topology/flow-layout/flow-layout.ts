@@ -1,6 +1,6 @@
 /**
  * The layout of the flow view: tiers from the clients to the data, rings of peers, and frames around groups. It reads
- * only the plan and its outline, so no state of a run moves a node. Pure.
+ * only the plan, its outline and which nodes are drawn, so no fault moves a node. Pure.
  */
 
 import { required } from "../../../shared/errors.ts";
@@ -16,7 +16,14 @@ import {
 	type TopologyLayout,
 	toCanvas,
 } from "../topology-layout.ts";
-import { buildModel, centroid, homesOf, type ModelOptions, type TopologyModel } from "../topology-model.ts";
+import {
+	buildModel,
+	centroid,
+	homesOf,
+	type ModelOptions,
+	type TopologyModel,
+	touchesSpareTile,
+} from "../topology-model.ts";
 import { searchedItemsMax } from "../wiring-layout/arrange.ts";
 import { boxesOfItem, type PlacedItem } from "../wiring-layout/placement.ts";
 import { findMeshes } from "../wiring-layout/rings.ts";
@@ -29,7 +36,7 @@ import { layOutLanes } from "./lanes.ts";
 import { boundsOf, moveItem, type Piece, solidBoxes } from "./pieces.ts";
 
 export interface FlowLayoutRequest
-	extends Pick<ModelOptions, "hidden" | "expanded">,
+	extends Pick<ModelOptions, "hidden" | "expanded" | "tiles" | "hints">,
 		Pick<FitRequest, "keepsTokens" | "radiusMax" | "manner"> {
 	readonly plan: Plan;
 	readonly outline: LabOutline;
@@ -138,7 +145,8 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 			isStraight,
 			avoidsObstacles: model.edges.length <= routedEdgesMax && items.length <= searchedItemsMax,
 		};
-		const { edges, flowView } = layOutLanes({ ...board, plan, outline, edges: model.edges });
+		const drawnEdges = model.edges.filter((edge) => !touchesSpareTile(model, edge));
+		const { edges, flowView } = layOutLanes({ ...board, plan, outline, edges: drawnEdges });
 		return {
 			size,
 			style,

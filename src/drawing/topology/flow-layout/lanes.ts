@@ -7,7 +7,7 @@ import type { LabOutline } from "../../../shared/view/outline.ts";
 import type { Point } from "../../geometry/points.ts";
 import type { FlowView, Lane, NodeRoute, Terminal } from "../flow-view.ts";
 import type { PlacedEdge } from "../topology-layout.ts";
-import type { Edge } from "../topology-model.ts";
+import { type Edge, isSpareTile } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { type End, nodesOf, type RoutingBoard, routeLine, stubOf } from "./lane-routes.ts";
 import { callsBetween } from "./ranks.ts";
@@ -54,10 +54,13 @@ export function layOutLanes(source: LaneSource): {
 	const itemOf = new Map(items.flatMap((item) => item.vertices.map((vertex) => [vertex, item] as const)));
 	const frameOf = new Map(frames.flatMap((frame) => frame.nodes.map((node) => [node, frame] as const)));
 	const endOf = (node: number, other: number): End | undefined => {
+		if (isSpareTile(itemOf.get(node))) return undefined;
 		const frame = frameOf.get(node);
 		return frame?.isOneTier && frame !== frameOf.get(other) ? frame : itemOf.get(node);
 	};
-	const calledPairs = callsBetween(items.map(terminalOf), outline.calls).map(([a, b]) => ({ a, b }));
+	const calledPairs = callsBetween(items.map(terminalOf), outline.calls)
+		.filter((ends) => !ends.map(itemAt).some(isSpareTile))
+		.map(([a, b]) => ({ a, b }));
 	const partners = new Map<End, Set<End>>();
 	for (const pair of [...calledPairs, ...source.edges]) {
 		const [a, b] = [itemAt(pair.a), itemAt(pair.b)];
@@ -77,6 +80,7 @@ export function layOutLanes(source: LaneSource): {
 		lines.set(keyOf(from, to), line);
 		return line;
 	};
+	const runningNodesOf = (end: End): readonly number[] => nodesOf(end).filter((node) => !isSpareTile(itemOf.get(node)));
 	const lanes = new Map<string, Lane>();
 	const laneOf = (sender: number, receiver: number): Lane | undefined => {
 		const [from, to] = [endOf(sender, receiver), endOf(receiver, sender)];
@@ -85,7 +89,7 @@ export function layOutLanes(source: LaneSource): {
 			from: terminalOf(from),
 			to: terminalOf(to),
 			points: lineOf(from, to),
-			routes: routesBetween(plan, nodesOf(from), nodesOf(to)),
+			routes: routesBetween(plan, runningNodesOf(from), runningNodesOf(to)),
 		};
 		lanes.set(keyOf(from, to), lane);
 		return lane;

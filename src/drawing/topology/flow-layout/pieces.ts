@@ -105,6 +105,12 @@ export function joinPieces(pieces: readonly Piece[]): Piece {
 	}));
 }
 
+/** Adds free room at the left. */
+export function withLead(piece: Piece, leadPx: number): Piece {
+	const widen = (box: Box): Box => ({ ...box, left: box.left - leadPx });
+	return new LazyPiece({ box: widen(piece.box), core: widen(piece.core) }, () => piece);
+}
+
 export function centrePiece(piece: Piece, at: Point = { x: 0, y: 0 }): Piece {
 	const { x, y } = centreOf(piece.box);
 	return movePiece(piece, { x: at.x - x, y: at.y - y });
@@ -139,8 +145,13 @@ export interface Spacing extends Gaps {
 
 const stretchStepPx = 4;
 
-/** Puts pieces in a line, in their order. The origin lies halfway between those of the first and the last. */
-export function lineUp(pieces: readonly Piece[], axis: Axis, { boxPx, corePx, stretch }: Spacing): Piece {
+/** Puts pieces in a line, in their order. The origin lies halfway between those of the first and of `lastIndex`. */
+export function lineUp(
+	pieces: readonly Piece[],
+	axis: Axis,
+	{ boxPx, corePx, stretch }: Spacing,
+	lastIndex = -1,
+): Piece {
 	const { start, end } = axes[axis];
 	const offsetsFor = (gapPx: number): readonly number[] => {
 		let offset = 0;
@@ -157,7 +168,7 @@ export function lineUp(pieces: readonly Piece[], axis: Axis, { boxPx, corePx, st
 	let gapPx = corePx;
 	while (pieces.length > 1 && fits(gapPx + stretchStepPx)) gapPx += stretchStepPx;
 	const offsets = offsetsFor(gapPx);
-	const middle = (offsets.at(-1) ?? 0) / 2;
+	const middle = (offsets.at(lastIndex) ?? 0) / 2;
 	return joinPieces(
 		pieces.map((piece, index) => movePiece(piece, pointOn(axis, required(offsets[index], "an offset") - middle))),
 	);

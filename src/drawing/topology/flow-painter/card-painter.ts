@@ -76,6 +76,7 @@ export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: Nod
 				heightPx: room.height + gaugeGapPx * 2,
 				paint: (top) => paintGauge(painter, { x, y: top + gaugeGapPx }, room, gauge),
 			};
+			if (line === first && item.card?.isNoteOnBar && notes.length > 0) return [];
 			return line === first ? [mark] : [textRow(line), mark];
 		},
 	);

@@ -102,7 +102,7 @@ function starvedRequests({ flowView }: TopologyLayout, scene: TopologyScene, flo
 		return busyCount > fan.length / 2 ? fan.filter((lane) => !counts.has(lane) && lane.routes.length > 0) : [];
 	});
 	const { none } = drawingLabels.flows;
-	const wordings = [[none], none.split(" ")].map((lines) => ({ lines, isPill: true }));
+	const wordings = [[none], none.split(" "), ["0"]].map((lines) => ({ lines, isPill: true }));
 	return [...new Set(lanes)].map(({ points }) => ({ points, widthPx: 0, wordings, ratios: nearEnd, colour: "soft" }));
 }
 

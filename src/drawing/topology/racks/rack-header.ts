@@ -2,7 +2,7 @@
 import type { Box, Size } from "../../geometry/boxes.ts";
 import type { Header } from "./rack-view.ts";
 
-export interface HeaderContent extends Pick<Header, "rackNames"> {
+export interface HeaderContent extends Pick<Header, "beadNames"> {
 	/** Undefined if none is drawn. */
 	readonly nameServers: Size | undefined;
 	/** With its name. Undefined if it is not drawn. */
@@ -55,7 +55,7 @@ export function placeHeader(content: HeaderContent, { left, right }: Pick<Box, "
 			top: nameServers.top,
 			bottom: nameServers.top + content.nameServers.height,
 		},
-		rackNames: content.rackNames,
+		beadNames: content.beadNames,
 		laptop: content.laptopWidthPx === undefined ? undefined : { ...symbol, bottom: arrowY + laptop.radius },
 		firstStep: {
 			left: namesRight + labelGapPx,

@@ -14,7 +14,7 @@ import { estimateWidth } from "../../text/fonts.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { boundsOf, moveItem } from "../flow-layout/pieces.ts";
 import type { Frame } from "../flow-view.ts";
-import { displayName, groupGrid, groupPaddingPx, lineHeight, type SizeContext, shortenToFit } from "../item-sizes.ts";
+import { displayName, groupGrid, groupPaddingPx, lineHeight, notePx, type SizeContext } from "../item-sizes.ts";
 import { createLayout, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
 import { buildModel, globOf, homesOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
@@ -23,7 +23,7 @@ import { type HeaderContent, headerSizeMin, placeHeader } from "./rack-header.ts
 import type { RackView } from "./rack-view.ts";
 import { wireRacks } from "./rack-wiring.ts";
 
-export interface RackLayoutRequest extends Pick<ModelOptions, "hidden" | "expanded"> {
+export interface RackLayoutRequest extends Pick<ModelOptions, "hidden" | "expanded" | "tiles"> {
 	readonly plan: Plan;
 	readonly outline: LabOutline;
 	readonly size: Size;
@@ -37,7 +37,7 @@ const margins = { sidePx: 14, bottomPx: 2 };
 const widthPxMax = 1_100;
 const growthRatio = 1.03;
 /** More beads stand in several rows, without room for a name under each. */
-const rackName = { beadsMax: 6, widthEm: 3.7, pitchPx: 52 };
+const beadName = { beadsMax: 6, widthEmMax: 6.5, pitchPxMin: 52, gapPx: 5 };
 const unfolded = { radius: 13, widthPxMin: 64, paddingPx: 7, gapPx: 5 };
 
 const nameWidthOf = ({ name }: Pick<Item, "name">): number => estimateWidth(displayName(name), style.fontPx);
@@ -88,28 +88,29 @@ export function castOf(request: Omit<RackLayoutRequest, "size">, { laptop, nameS
 const unfoldedPitchOf = (items: readonly Item[]): number =>
 	Math.max(unfolded.widthPxMin, ...items.map(nameWidthOf)) + unfolded.gapPx;
 
-/** Of a long title, the last word is most likely to tell the racks apart. */
-function rackNamesOf({ nameServers: [first] }: Cast, { groups }: LabOutline): HeaderContent["rackNames"] {
-	if (first?.kind !== "folded" || first.vertices.length > rackName.beadsMax) return new Map();
-	const entries = first.vertices.flatMap((node) => {
-		const title = groups.find(({ region, nodes }) => region !== undefined && nodes.includes(node))?.title;
-		if (title === undefined) return [];
-		const text = estimateWidth(title, 1) <= rackName.widthEm ? title : title.slice(title.lastIndexOf(" ") + 1);
-		return [[node, shortenToFit(text, rackName.widthEm)] as const];
-	});
-	return new Map(entries);
+function beadNamesOf({ nameServers: [first] }: Cast, { nodes }: Plan): HeaderContent["beadNames"] {
+	if (first?.kind !== "folded" || first.vertices.length > beadName.beadsMax) return new Map();
+	const entries = first.vertices.map((node) => [node, nodes[node]?.name ?? ""] as const);
+	// A shortened name could be that of another name server.
+	return new Map(entries.every(([, name]) => estimateWidth(name, 1) <= beadName.widthEmMax) ? entries : []);
 }
+
+const beadPitchOf = (names: HeaderContent["beadNames"]): number =>
+	Math.max(
+		beadName.pitchPxMin,
+		...[...names.values()].map((name) => estimateWidth(name, notePx(style)) + beadName.gapPx),
+	);
 
 function measureNameServers(
 	{ nameServers, namesGroup }: Cast,
 	context: SizeContext,
-	hasRackNames: boolean,
+	beadNames: HeaderContent["beadNames"],
 ): Size | undefined {
 	const [first] = nameServers;
 	if (first === undefined) return undefined;
 	if (first.kind === "folded") {
 		const { width, height } = groupGrid(first, context);
-		const namedPx = hasRackNames ? first.vertices.length * rackName.pitchPx + groupPaddingPx * 2 : 0;
+		const namedPx = beadNames.size * beadPitchOf(beadNames) + groupPaddingPx * 2;
 		return { width: Math.max(width, namedPx), height };
 	}
 	const titlePx = nameWidthOf({ name: namesGroup.title }) + lineHeight(style);
@@ -175,6 +176,7 @@ function placeMachines({ model, racks }: Cast, view: RackView): readonly PlacedI
 		const item: Item = {
 			...required(members[0], "an item"),
 			kind: "summary",
+			tileText: undefined,
 			group,
 			vertices: [required(nodes[0], "the first machine of a rack"), ...nodes.slice(1)],
 			name: globOf(members.map(({ name }) => name)),
@@ -188,8 +190,9 @@ function refineVertex(view: RackView, vertex: PlacedVertex, node: number): Place
 	const { item } = vertex;
 	const place = view.machines.get(node);
 	if (item.kind === "node") return { ...vertex, radius: item.body.right - item.x };
-	if (item.kind === "folded" && view.header.rackNames.size > 0) {
-		const x = item.body.left + groupPaddingPx + (item.vertices.indexOf(node) + 0.5) * rackName.pitchPx;
+	if (item.kind === "folded" && view.header.beadNames.size > 0) {
+		const x =
+			item.body.left + groupPaddingPx + (item.vertices.indexOf(node) + 0.5) * beadPitchOf(view.header.beadNames);
 		return { ...vertex, x, label: boxAround({ x, y: vertex.y }, { width: 0, height: 0 }) };
 	}
 	if (place === undefined) return vertex;
@@ -213,10 +216,10 @@ export function layOutRacks(request: RackLayoutRequest, computer: ComputerOutlin
 		),
 		coreCountOf: (node) => coreCounts.get(node) ?? 0,
 	};
-	const rackNames = rackNamesOf(cast, outline);
+	const beadNames = beadNamesOf(cast, plan);
 	const header = {
-		rackNames,
-		nameServers: measureNameServers(cast, context, rackNames.size > 0),
+		beadNames,
+		nameServers: measureNameServers(cast, context, beadNames),
 		laptopWidthPx: cast.laptop && nameWidthOf(cast.laptop),
 	};
 	const { size, view } = fitRacks(content, header, request.size);

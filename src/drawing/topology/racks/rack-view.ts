@@ -46,8 +46,8 @@ export interface Header {
 	readonly heading: Box;
 	readonly fileCard: Box;
 	readonly nameServers: Box | undefined;
-	/** By name server: the rack that is named under its bead. Empty unless they are folded and in racks. */
-	readonly rackNames: ReadonlyMap<number, string>;
+	/** By name server: the name under its bead. Empty unless they are folded, and their names have room. */
+	readonly beadNames: ReadonlyMap<number, string>;
 	readonly laptop: Box | undefined;
 	/** For the labels of the latest command's steps. The third one's arrow runs along the top of its label. */
 	readonly firstStep: Box;

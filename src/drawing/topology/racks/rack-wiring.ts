@@ -7,7 +7,7 @@ import { bareItem } from "../flow-layout/cards.ts";
 import { moveItem } from "../flow-layout/pieces.ts";
 import type { FlowView, Frame, Lane } from "../flow-view.ts";
 import type { PlacedEdge, TopologyLayout } from "../topology-layout.ts";
-import type { TopologyModel } from "../topology-model.ts";
+import { isSpareTile, type TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { roundCorners } from "./rack-routes.ts";
 import type { Rack, RackView } from "./rack-view.ts";
@@ -87,6 +87,7 @@ export function wireRacks(source: WiringSource): Wiring {
 	const edges = plan.links.flatMap(({ a, b }, link): PlacedEdge[] => {
 		const [from, to] = [a, b].map((vertex) => vertices[vertex]?.item);
 		if (from === undefined || to === undefined || (from === to && from.kind === "folded")) return [];
+		if (isSpareTile(from) || isSpareTile(to)) return [];
 		return [{ a: indexOf(from), b: indexOf(to), links: [link], points: lineOf(a, b) }];
 	});
 	const routes = new Map(edges.map(({ links, points }) => [links[0], points]));

@@ -93,7 +93,7 @@ export function paintRow(painter: Painter, row: Row, scene: TopologyScene): void
 		paintRowTint(painter, row);
 		const vertex = required(layout.vertices[place.node], "a vertex");
 		paintNode(painter, vertex, isFaded ? { ...look, isDimmed: false } : look, () => true);
-		const name = textRun(painter, displayName(look.name), layout.style.fontPx, look.state === "off" ? "quiet" : "ink");
+		const name = textRun(painter, displayName(look.name), layout.style.fontPx, "ink");
 		name.paint({ x: place.name.left, y: centreOf(place.name).y });
 		paintCores(painter, row);
 		for (const token of copies) paintToken(painter, token, scene);

@@ -8,8 +8,9 @@ import { drawingLabels } from "../../labels.ts";
 import { nodeTones } from "../../node-state.ts";
 import { estimateWidth } from "../../text/fonts.ts";
 import { clockTexts, hasWrongClock, readClocks } from "../clocks/clock-reading.ts";
-import { displayName, notePx, type TopologyStyle } from "../item-sizes.ts";
+import { displayName, notePx } from "../item-sizes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
+import { isSpareTile } from "../topology-model.ts";
 import type { NodeLook, TopologyScene } from "../topology-scene.ts";
 import type { RowPlace } from "./rack-view.ts";
 import { shortenPath } from "./shorten-path.ts";
@@ -167,22 +168,6 @@ function placeCopiesLine(room: Box, all: readonly Token[], note: Note | undefine
 	return squeezed.hasNote && squeezed.copies.length + squeezed.texts.length > 1 ? squeezed : whole;
 }
 
-function fillOffRow(place: RowPlace, look: NodeLook, style: TopologyStyle): Row {
-	const { symbol, name, copies } = place;
-	const namePx = estimateWidth(displayName(look.name), style.fontPx);
-	const line = { ...symbol, left: name.left, right: copies.right };
-	const hints = look.offersSwitchOn ? [drawingLabels.switchOnHint, drawingLabels.shortSwitchOnHint] : [];
-	const note = { texts: [...hints, drawingLabels.nodeStates.off], tone: "soft" } as const;
-	const texts = placeNote(
-		{ ...note, isUrgent: false },
-		{ ...line, left: line.left + namePx + noteGapPx },
-		notePx(style),
-	);
-	const box = { ...line, right: line.left + namePx };
-	const ends = { tasksEndX: box.right, copiesEndX: box.right };
-	return { place: { ...place, name: box }, look, pills: [], copies: [], omittedCount: 0, texts, ...ends };
-}
-
 interface RowSource {
 	readonly layout: TopologyLayout;
 	readonly scene: TopologyScene;
@@ -226,8 +211,7 @@ export function fillRows(layout: TopologyLayout, scene: TopologyScene): readonly
 	const contents = new Map(scene.computer?.machines.map((machine) => [machine.node, machine]));
 	return [...view.machines.values()].flatMap((place) => {
 		const look = scene.nodes[place.node];
-		if (look === undefined) return [];
-		if (look.state === "off") return fillOffRow(place, look, layout.style);
+		if (look === undefined || isSpareTile(layout.vertices[place.node]?.item)) return [];
 		return fillRow(place, look, { layout, scene, content: contents.get(place.node) });
 	});
 }

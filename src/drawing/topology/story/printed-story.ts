@@ -7,6 +7,7 @@ import { element, svgDocument } from "../../svg.ts";
 import { SvgSurface } from "../../svg-surface.ts";
 import { fonts } from "../../text/fonts.ts";
 import { paintBoundaryLabel } from "../partition/partition-painter.ts";
+import { offSparesIn } from "../spare-tiles.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import { describeTopology, type ExportLayoutOptions, layOutForExport, type TopologySvgInput } from "../topology-svg.ts";
 import { findUnusedNodes } from "../unused-nodes.ts";
@@ -70,11 +71,12 @@ function paint(input: PrintedStoryInput, fitted: TopologyLayout, size: Size): st
 export function printedStorySvg(input: PrintedStoryInput): PrintedStory | null {
 	const { plan, story, positions, sizes } = input;
 	const outline = printedOutline(input.outline);
+	const offSpares = offSparesIn(input.view);
 	for (const omitted of omissionsOf(input)) {
 		const hidden = new Set([...findUnusedNodes(plan), ...omitted]);
 		for (const size of sizes) {
 			const canvas = { width: size.width / printScale, height: size.height / printScale };
-			const layout = layOutForExport(plan, outline, { positions, story, hidden, radiusMax, size: canvas });
+			const layout = layOutForExport(plan, outline, { positions, story, hidden, offSpares, radiusMax, size: canvas });
 			if (layout.size.width <= canvas.width && layout.size.height <= canvas.height)
 				return { svg: paint(input, layout, size), size, omittedNodeCount: omitted.length };
 		}

@@ -65,7 +65,7 @@ export const findMeshes = (model: TopologyModel): readonly (readonly number[])[]
 	families(model).filter((members) => isFullMesh(model, members));
 
 /** Whether the positions are those of a group's line, which says where the group is, but not where each member is. */
-function isEvenLine(hints: readonly (Point | undefined)[]): boolean {
+export function isEvenLine(hints: readonly (Point | undefined)[]): boolean {
 	const first = hints[0];
 	const last = hints.at(-1);
 	if (first === undefined || last === undefined) return false;

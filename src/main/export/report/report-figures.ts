@@ -4,6 +4,7 @@ import { chartLinesMax, chartSvg } from "../../../drawing/chart-svg.ts";
 import { timelineSvg } from "../../../drawing/event-timeline/timeline-svg.ts";
 import { drawingLabels } from "../../../drawing/labels.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
+import { offSparesIn } from "../../../drawing/topology/spare-tiles.ts";
 import { layOutForExport, topologySvg } from "../../../drawing/topology/topology-svg.ts";
 import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import { formatAccountTime, formatShortDuration, formatTimeRange } from "../../../shared/time-text.ts";
@@ -39,7 +40,10 @@ export function clusterFigure({ source, shownUs, shownSnapshot }: ReportData, { 
 	const svg = topologySvg({
 		...shownSnapshot,
 		plan: source.plan,
-		layout: layOutForExport(source.plan, outlineOf(source.plan), { positions }),
+		layout: layOutForExport(source.plan, outlineOf(source.plan), {
+			positions,
+			offSpares: offSparesIn(shownSnapshot.view),
+		}),
 		heading: buildHeading(source, drawingLabels.at(formatAccountTime(shownUs))),
 		palette: pagePalette,
 		isInline: true,

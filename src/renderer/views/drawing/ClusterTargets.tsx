@@ -9,6 +9,7 @@ import { drawnTokens, placedShelves } from "../../../drawing/topology/flow-paint
 import { summariseGroup } from "../../../drawing/topology/group-painter.ts";
 import { undrawnEdges } from "../../../drawing/topology/link-lines.ts";
 import { nodeFrameOf } from "../../../drawing/topology/node-frame.ts";
+import { tileBoxOf } from "../../../drawing/topology/spare-tile-painter.ts";
 import type { TopologyLayout } from "../../../drawing/topology/topology-layout.ts";
 import { isGroupItem } from "../../../drawing/topology/topology-model.ts";
 import type { TopologyScene } from "../../../drawing/topology/topology-scene.ts";
@@ -167,8 +168,10 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 		const vertex = layout.vertices[node];
 		const isTile = vertex?.item.kind === "summary";
 		if (vertex === undefined || (isTile && !isInteractive)) return null;
-		const box = nodeFrameOf(vertex);
+		const { tileText } = vertex.item;
+		const box = tileText === undefined ? nodeFrameOf(vertex) : tileBoxOf(vertex.item);
 		const notes = [
+			tileText ?? "",
 			...faults,
 			state === "up" || state === "leader" ? (caption?.text ?? "") : "",
 			skew === "" ? "" : strings.workspace.skew(skew),

@@ -18,6 +18,8 @@ export interface LessonLayoutOptions {
 	/** A group is unfolded if this has the exact name of one of its nodes, because beads have no labels. */
 	readonly highlight?: readonly string[];
 	readonly expanded?: ReadonlySet<number>;
+	/** Default: all spares. */
+	readonly offSpares?: readonly number[] | undefined;
 	readonly outlineForLesson?: CaptionSource["outlineForLesson"];
 	/** Those of a walkthrough. A group is unfolded if it has both ends of one, because beads leave no room for an arrow. */
 	readonly messages?: readonly (readonly [from: number, to: number])[] | undefined;
@@ -80,7 +82,7 @@ function spread(layout: TopologyLayout): TopologyLayout {
 }
 
 export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOptions = {}): TopologyLayout {
-	const { hide = [], highlight = [], expanded = new Set(), messages = [], outlineForLesson } = options;
+	const { hide = [], highlight = [], expanded = new Set(), messages = [], offSpares, outlineForLesson } = options;
 	const hidden = findHiddenVertices(plan, hide);
 	const isShown = (node: number): boolean => !hidden.has(node);
 	const ofLab = outlineLab(plan, captionsByName);
@@ -104,7 +106,9 @@ export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOption
 		places: whole.places.filter(({ node }) => isShown(node)),
 	};
 	// A question can ask the student to select a token, or any single link.
-	return spread(layOutCluster({ plan, outline, size, hidden, expanded, keepsTokens: true, sharesLines: false }));
+	return spread(
+		layOutCluster({ plan, outline, size, hidden, expanded, offSpares, keepsTokens: true, sharesLines: false }),
+	);
 }
 
 /** Draws these links even if they are healthy and lead to a switch or into a group. */

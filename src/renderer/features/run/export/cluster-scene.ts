@@ -9,7 +9,7 @@ import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { layOutView } from "../topology/graph.ts";
-import { layoutRegistry } from "../topology/layout-registry.ts";
+import { type LayoutBySpares, layoutRegistry } from "../topology/layout-registry.ts";
 import { savedView } from "../topology/view-cache.ts";
 
 export interface ClusterScene extends ClusterInput {
@@ -20,10 +20,17 @@ export interface ClusterScene extends ClusterInput {
 /** About the room that the drawing has in a window of 1280 × 720. */
 const hiddenStage = { width: 820, height: 480 };
 
-/** That of the screen. Behind another tab, the drawing keeps its wiring, its expanded groups and its moved nodes. */
-export function layoutOf({ id, plan, state: { run, positions } }: RunController): TopologyLayout {
+/** Those of the screen. Behind another tab, the drawing keeps its wiring, its expanded groups and its moved nodes. */
+export function layoutsOf({ id, plan, state: { run, positions } }: RunController): LayoutBySpares {
 	const options = { size: hiddenStage, pinned: fromSavedPositions(positions) };
-	return layoutRegistry.read(id) ?? layOutView(plan, savedView(run.session))(options);
+	const layOutHidden: LayoutBySpares = (offSpares) =>
+		layOutView(plan, { ...savedView(run.session), offSpares })(options);
+	const layouts = new Map<string, TopologyLayout>();
+	return (offSpares) => {
+		const layout = layouts.get(offSpares.join()) ?? (layoutRegistry.read(id) ?? layOutHidden)(offSpares);
+		layouts.set(offSpares.join(), layout);
+		return layout;
+	};
 }
 
 export async function loadNodeRoles({ id, plan, client }: RunController, { view }: StateSnapshot): Promise<NodeRoles> {

@@ -13,6 +13,7 @@ import { drawingLabels } from "../../../../drawing/labels.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import { type DrawingTheme, palettes } from "../../../../drawing/palette.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../drawing/svg.ts";
+import { offSparesIn } from "../../../../drawing/topology/spare-tiles.ts";
 import type { StoryPicture } from "../../../../drawing/topology/story/story-painter.ts";
 import { type PictureAside, type PictureSentence, topologySvg } from "../../../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
@@ -23,7 +24,7 @@ import { isLoadKnown, type RunState, shownUs } from "../state/run-state.ts";
 import type { Failure, OpenStory } from "../state/story-controller.ts";
 import { TimelineLoader } from "../timeline/timeline-loader.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
-import { layoutOf, loadClusterScene, loadNodeRoles } from "./cluster-scene.ts";
+import { layoutsOf, loadClusterScene, loadNodeRoles } from "./cluster-scene.ts";
 import { loadMarks, loadTerminal, showsTerminal } from "./terminal-moment.ts";
 import { paintTerminal, terminalWidthPx } from "./terminal-painter.ts";
 
@@ -96,7 +97,6 @@ export async function renderTopologySvg(
 	signal: AbortSignal,
 ): Promise<string> {
 	const { state } = run;
-	const layout = layoutOf(run);
 	const screenUs = loaded?.view.virtualUs ?? Math.floor(shownUs(state));
 	const told = storyChoice === null ? undefined : await loadStory(run, storyChoice, screenUs);
 	// While the user steps through a story, the clock is at the latest arrow.
@@ -106,7 +106,7 @@ export async function renderTopologySvg(
 	const nodeRoles = isScreenTime ? state.nodeRoles : await loadNodeRoles(run, shown);
 	const svg = topologySvg({
 		...(await loadClusterScene(run, shown, { nodeRoles, isLoadKnown: isLoadKnown(run.state) })),
-		layout,
+		layout: layoutsOf(run)(offSparesIn(shown.view)),
 		told,
 		aside: told === undefined && showsTerminal(run) ? await loadAside(run, shown, signal) : undefined,
 		sentence: isScreenTime ? sentence : undefined,

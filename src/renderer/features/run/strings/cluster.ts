@@ -52,6 +52,7 @@ export const clusterStrings = {
 		perSecond: "in/s",
 		period: (fromSeconds: number, toSeconds: number) => `${fromSeconds} s to ${toSeconds} s`,
 		ratesNote: (period: string) => `Load and incoming messages in the last whole second, ${period}.`,
+		switchesOn: (name: string) => `switches ${name} on`,
 		noRatesYet: "Load and incoming messages appear after the first second.",
 		noValue: "none",
 		detour: (route: string) => `detour: ${route}`,

@@ -12,7 +12,7 @@ import type { DrawnTarget } from "../state/commands/tool.ts";
 import { selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isAtEnd } from "../state/run-state.ts";
-import { effectOf, toolContextOf } from "./tool-effect.ts";
+import { effectOf, switchOnAction, toolContextOf } from "./tool-effect.ts";
 
 export interface ToolHost {
 	readonly app: AppController;
@@ -67,4 +67,12 @@ export async function applyTool({ app, run, openMenu }: ToolHost, { target, at, 
 			return use(() => performAction(app, run, effect.target, effect.action, at));
 		}
 	}
+}
+
+/** What choosing a node does without a tool. @param at where a refusal is shown */
+export function switchOnOrInspect({ app, run }: Pick<ToolHost, "app" | "run">, node: number, at: Point): void {
+	const target = { kind: "node", node } as const;
+	const switchOn = switchOnAction(target, toolContextOf(run.state));
+	if (switchOn === undefined) run.selection.inspect(target);
+	else void performAction(app, run, target, switchOn, at);
 }

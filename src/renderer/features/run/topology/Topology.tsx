@@ -15,6 +15,8 @@ import {
 	useState,
 } from "react";
 import type { Point } from "../../../../drawing/geometry/points.ts";
+import { offSparesIn } from "../../../../drawing/topology/spare-tiles.ts";
+import { sparesOf } from "../../../../shared/plan/spares.ts";
 import { frameScheduler } from "../../../drawing/page-frames.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
@@ -83,6 +85,7 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 		const topology = new TopologyGraph({
 			container,
 			plan: run.plan,
+			offSpares: run.state.shown === null ? sparesOf(run.plan) : offSparesIn(run.state.shown.view),
 			...(pair?.startOf(side) ?? { view: savedView(run.state.run.session), positions: run.state.positions }),
 			layOutCompared: pair && ((shown, size) => pair.layOut(side, shown, size)),
 			onMoved,
@@ -104,7 +107,7 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 		const leavePair = pair?.mount(side, mounted);
 		listenToPointer(mounted);
 		setView(mounted);
-		const unregisterLayout = layoutRegistry.register(run.id, () => topology.layout);
+		const unregisterLayout = layoutRegistry.register(run.id, () => (offSpares) => topology.layoutWith(offSpares));
 		const unregisterDrawing = frameScheduler.register(painter);
 		const unsubscribes = [
 			run.store,

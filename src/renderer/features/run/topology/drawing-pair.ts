@@ -2,6 +2,7 @@
  * Joins the two drawings of a comparison. They are laid out together, and share their zoom, expanded groups and moved
  * nodes, which are matched by name. No rendering.
  */
+
 import type { Size } from "../../../../drawing/geometry/boxes.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
 import { outlineLab } from "../../../../drawing/lab-outline.ts";
@@ -11,6 +12,7 @@ import type { TopologyLayout } from "../../../../drawing/topology/topology-layou
 import { captionsByName } from "../../../../os/profiles.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
+import { sparesOf } from "../../../../shared/plan/spares.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { MenuAnchor } from "../actions/perform-action.ts";
@@ -48,6 +50,8 @@ export class DrawingPair {
 	readonly #expanded: [ReadonlySet<number>, ReadonlySet<number>];
 	readonly #positions: [ReadonlyMap<number, Point>, ReadonlyMap<number, Point>];
 	#lastLayouts: { readonly key: string; readonly layouts: Pair<TopologyLayout> } | null = null;
+	/** By side: the spares of both runs that were off when it was laid out. */
+	readonly #laidOutSpares: [string, string] = ["", ""];
 	#isMirroring = false;
 
 	constructor({ runs, current, whatIf }: RunComparison) {
@@ -81,15 +85,19 @@ export class DrawingPair {
 		return () => this.#mounted.delete(side);
 	}
 
-	layOut(side: Side, { expanded, showsWiring }: LayoutView, size: Size): TopologyLayout {
+	layOut(side: Side, { expanded, showsWiring, offSpares }: LayoutView, size: Size): TopologyLayout {
 		if (expanded !== this.#expanded[side]) {
 			this.#expanded[side] = expanded;
 			this.#expanded[otherSide(side)] = this.#expandedLike(side);
 		}
-		const key = JSON.stringify([size, showsWiring, this.#expanded.map((nodes) => [...nodes])]);
+		const spares = mapPair(this.#plans, (plan, own) =>
+			own === side ? offSpares : (this.#mounted.get(own)?.graph.offSpares ?? sparesOf(plan)),
+		);
+		this.#laidOutSpares[side] = JSON.stringify(spares);
+		const key = JSON.stringify([size, showsWiring, spares, this.#expanded.map((nodes) => [...nodes])]);
 		if (this.#lastLayouts?.key !== key) {
 			const sides = mapPair(this.#plans, (plan, own) =>
-				layOutView(plan, { expanded: this.#expanded[own], showsWiring }),
+				layOutView(plan, { expanded: this.#expanded[own], showsWiring, offSpares: spares[own] }),
 			);
 			this.#lastLayouts = { key, layouts: layOutCompared(sides, size) };
 		}
@@ -109,7 +117,9 @@ export class DrawingPair {
 		}
 		this.#isMirroring = true;
 		try {
-			this.#mounted.get(other)?.graph.follow(this.startOf(other));
+			this.#mounted
+				.get(other)
+				?.graph.follow(this.startOf(other), this.#laidOutSpares[other] !== this.#laidOutSpares[side]);
 		} finally {
 			this.#isMirroring = false;
 		}

@@ -5,8 +5,9 @@ import { distance, interpolate, nearestOnPolyline, type Point } from "../../../.
 import { closed } from "../../../../drawing/geometry/polygons.ts";
 import { drawingLabels } from "../../../../drawing/labels.ts";
 import type { Lane } from "../../../../drawing/topology/flow-view.ts";
+import { tileBoxOf } from "../../../../drawing/topology/spare-tile-painter.ts";
 import { busGapPx, type PlacedVertex, type TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
-import { hasNamelessMembers, isGroupItem } from "../../../../drawing/topology/topology-model.ts";
+import { hasNamelessMembers, isGroupItem, isSpareTile } from "../../../../drawing/topology/topology-model.ts";
 import type { PlacedItem } from "../../../../drawing/topology/wiring-layout/placement.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 
@@ -117,6 +118,8 @@ export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: num
 			isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0),
 	);
 	if (symbol >= 0) return { kind: "node", node: symbol };
+	const tile = items.find((item) => isSpareTile(item) && contains(tileBoxOf(item), point));
+	if (tile !== undefined) return { kind: "node", node: tile.vertices[0] };
 	const distances = edgeDistances(layout, point, linkTolerance);
 	const laneDistances = painted?.lanes.map(({ points }) => distanceToPolyline(point, points)) ?? [];
 	const nearestPx = [...distances, ...laneDistances].reduce((min, px) => Math.min(min, px), linkTolerance);

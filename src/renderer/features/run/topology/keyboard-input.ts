@@ -9,7 +9,7 @@ import { strings } from "../../../strings.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
 import { acceptsTarget, isSelectable } from "../state/commands/tool.ts";
 import type { Target } from "../state/run-state.ts";
-import { applyTool } from "../tools/apply-tool.ts";
+import { applyTool, switchOnOrInspect } from "../tools/apply-tool.ts";
 import { toolContextOf } from "../tools/tool-effect.ts";
 import { stepTarget, type TargetStep, targetsOf } from "../tools/tool-targets.ts";
 import { canExpand, nearestInDirection } from "./hit-testing.ts";
@@ -107,6 +107,8 @@ function activate(view: TopologyView, keepsTool: boolean): void {
 	else if (selection?.kind === "node" && isCollapsed(graph.layout.vertices[selection.node]))
 		toggleGroupOf(view, selection.node);
 	else if (run.state.mode === "comparing") openMenuOfSelection(view);
+	else if (selection?.kind === "node")
+		switchOnOrInspect(view, selection.node, toScreen(view, stagePositionOf(view, selection)));
 	else if (selection !== null) run.selection.inspect(selection);
 }
 

@@ -2,4 +2,6 @@
 import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { ViewRegistry } from "../../../drawing/view-registry.ts";
 
-export const layoutRegistry = new ViewRegistry<TopologyLayout>();
+export type LayoutBySpares = (offSpares: readonly number[]) => TopologyLayout;
+
+export const layoutRegistry = new ViewRegistry<LayoutBySpares>();

@@ -2,15 +2,14 @@
 
 import type { EventObject } from "cytoscape";
 import type { Point } from "../../../../drawing/geometry/points.ts";
+import { tileTextOf } from "../../../../drawing/topology/spare-tiles.ts";
 import { hasNamelessMembers } from "../../../../drawing/topology/topology-model.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
-import { performAction } from "../actions/perform-action.ts";
 import { focusedNoteField } from "../actions/write-note.ts";
 import { acceptsTarget, type DrawnTarget, isSelectable } from "../state/commands/tool.ts";
 import { isPlaying, type Target } from "../state/run-state.ts";
-import { applyTool } from "../tools/apply-tool.ts";
-import { switchOnAction, toolContextOf } from "../tools/tool-effect.ts";
+import { applyTool, switchOnOrInspect } from "../tools/apply-tool.ts";
 import { type Hit, hitTest } from "./hit-testing.ts";
 import { aimAt, pointAt, type TopologyView, targetOf, toggleGroupOf, toScreen } from "./topology-view.ts";
 
@@ -88,13 +87,12 @@ function tapForNote(view: TopologyView, tap: Tap, noteField: HTMLElement | null)
 }
 
 function tapToInspect(view: TopologyView, tap: Tap): void {
-	const { app, run } = view;
+	const { run } = view;
 	const { target, at } = tap;
 	const token = tokenOf(view, tap.event);
-	const switchOn = switchOnAction(target, toolContextOf(run.state));
 	if (token?.event !== undefined) run.selection.inspect({ kind: "event", index: token.event }, token);
 	else if (target === null || isBackdrop(tap)) tapBackdrop(view, tap);
-	else if (switchOn !== undefined) void performAction(app, run, target, switchOn, at);
+	else if (target.kind === "node") switchOnOrInspect(view, target.node, at);
 	else if (isSelectable(target)) run.selection.inspect(target);
 	else view.openMenu({ target, ...at });
 }
@@ -123,9 +121,10 @@ function onContextTap(view: TopologyView, event: EventObject): void {
 }
 
 /** A tile or a bead has no room for its name. */
-function titleOf({ graph, scene }: TopologyView, node: number): string {
+function titleOf({ run, graph, scene }: TopologyView, node: number): string {
 	const look = scene.lookOf(node);
 	if (look === undefined || !hasNamelessMembers(graph.layout.vertices[node]?.item)) return "";
+	if (look.state === "off") return tileTextOf(run.plan, node);
 	const load = look.loadRatio === null ? "" : `${Math.round(look.loadRatio * 100)}%`;
 	return strings.topology.tileTitle(look.name, strings.nodeStates[look.state], load);
 }

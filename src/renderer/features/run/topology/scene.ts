@@ -8,7 +8,9 @@ import { describeWork } from "../../../../drawing/topology/flow-painter/flow-sce
 import { drawnTokens } from "../../../../drawing/topology/flow-painter/shelf-scene.ts";
 import { legendOf, type TopologyLegend } from "../../../../drawing/topology/legend.ts";
 import { rackTasks } from "../../../../drawing/topology/racks/rack-tokens.ts";
+import { offSparesIn } from "../../../../drawing/topology/spare-tiles.ts";
 import type { NodeLook } from "../../../../drawing/topology/topology-scene.ts";
+import { findUnusedNodes } from "../../../../drawing/topology/unused-nodes.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
@@ -104,6 +106,7 @@ export class Scene implements Drawing {
 	update(nowMs: number): boolean {
 		const { state } = this.#run;
 		const shown = this.#run.story.store.get().open?.snapshot ?? state.shown;
+		if (shown !== null) this.#graph.showSpares(offSparesIn(shown.view));
 		this.#graph.showPartition(shown?.view.partition ?? null);
 		this.#paintMessages(nowMs);
 		return this.#snapshot.hasChanged(state.shown) && isPlaying(state);
@@ -162,7 +165,7 @@ export class Scene implements Drawing {
 			work: isPlaying(state) ? [] : describeWork(layout, scene),
 			healAt: layout.boundary === undefined ? null : this.#graph.toStage(centreOf(layout.boundary.label)),
 			groups: isExpanded ? "expanded" : hasKind("summary") || hasKind("folded") ? "collapsed" : "none",
-			hasHiddenNodes: layout.vertices.includes(undefined),
+			hasHiddenNodes: [...findUnusedNodes(this.#run.plan)].some((node) => layout.vertices[node] === undefined),
 		};
 		const key = JSON.stringify(overlay);
 		if (key !== this.#overlayKey) this.#options.onOverlayChanged(overlay);

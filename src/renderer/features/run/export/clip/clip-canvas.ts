@@ -4,8 +4,8 @@ import type { DrawingPalette } from "../../../../../drawing/palette.ts";
 import { measureOn } from "../../../../../drawing/surface.ts";
 import { truncate } from "../../../../../drawing/text/fit.ts";
 import type { LegendEntry } from "../../../../../drawing/topology/legend.ts";
+import { offSparesIn } from "../../../../../drawing/topology/spare-tiles.ts";
 import { symbolBoxOf } from "../../../../../drawing/topology/story/story-scene.ts";
-import type { TopologyLayout } from "../../../../../drawing/topology/topology-layout.ts";
 import { paintCluster } from "../../../../../drawing/topology/topology-svg.ts";
 import { required } from "../../../../../shared/errors.ts";
 import { formatListedTime } from "../../../../../shared/time-text.ts";
@@ -14,6 +14,7 @@ import { CanvasSurface } from "../../../../drawing/canvas-surface.ts";
 import { strings } from "../../../../strings.ts";
 import type { Stop } from "../../state/notes/stops.ts";
 import type { StatusSentence } from "../../status/status-sentence.ts";
+import type { LayoutBySpares } from "../../topology/layout-registry.ts";
 import { paintTerminal, terminalWidthPx } from "../terminal-painter.ts";
 import type { ClipFrame, ClipRange } from "./clip-frames.ts";
 import type { ClipMoment } from "./clip-moment.ts";
@@ -34,7 +35,9 @@ export interface ClipLook {
 	readonly title: string;
 	readonly nodeNames: readonly string[];
 	readonly range: ClipRange;
-	readonly layout: TopologyLayout;
+	readonly layoutWith: LayoutBySpares;
+	/** A frame with more nodes is scaled down if it needs more room. */
+	readonly drawingSize: Size;
 	readonly palette: DrawingPalette;
 	readonly hasTerminal: boolean;
 	/** Those within the range. */
@@ -47,7 +50,6 @@ export class ClipCanvas {
 	readonly size: Size;
 	readonly #look: ClipLook;
 	readonly #stage: Size;
-	readonly #scale: number;
 	readonly #noteBandPx: number;
 	readonly #context: CanvasRenderingContext2D;
 	readonly #surface: CanvasSurface;
@@ -55,13 +57,13 @@ export class ClipCanvas {
 	#legend: readonly LegendEntry[] = [];
 
 	constructor(look: ClipLook) {
-		const { width, height } = look.layout.size;
+		const { width, height } = look.drawingSize;
 		const besidePx = marginPx * 2 + (look.hasTerminal ? terminalWidthPx + marginPx : 0);
 		this.#look = look;
-		this.#scale = Math.min(1, stageMax.width / width, stageMax.height / height);
+		const scale = Math.min(1, stageMax.width / width, stageMax.height / height);
 		this.#stage = {
-			width: Math.max(stageMin.width, widthPxMin - besidePx, Math.ceil(width * this.#scale)),
-			height: Math.max(stageMin.height, Math.ceil(height * this.#scale)),
+			width: Math.max(stageMin.width, widthPxMin - besidePx, Math.ceil(width * scale)),
+			height: Math.max(stageMin.height, Math.ceil(height * scale)),
 		};
 		const canvas = document.createElement("canvas");
 		this.#context = required(canvas.getContext("2d", { willReadFrequently: true }), "a canvas for the clip");
@@ -76,8 +78,10 @@ export class ClipCanvas {
 
 	paint({ atUs, stop }: ClipFrame, { cluster, sentence, terminal }: ClipMoment): void {
 		const { palette } = this.#look;
-		const [surface, stage, scale] = [this.#surface, this.#stage, this.#scale];
-		const layout = { ...this.#look.layout.withPartition(cluster.view.partition), spreadClient: undefined };
+		const [surface, stage] = [this.#surface, this.#stage];
+		const whole = this.#look.layoutWith(offSparesIn(cluster.view));
+		const layout = { ...whole.withPartition(cluster.view.partition), spreadClient: undefined };
+		const scale = Math.min(1, stage.width / layout.size.width, stage.height / layout.size.height);
 		const top = statusBar.heightPx + marginPx;
 		const [right, bottom] = [this.size.width - marginPx, top + stage.height + legend.heightPx];
 		const left = marginPx + Math.round((stage.width - layout.size.width * scale) / 2);

@@ -1,8 +1,10 @@
 /** Makes a clip of a run, and its preview. Frames come from the log, so neither the screen nor its timing matters. */
+
 import { type DrawingTheme, palettes } from "../../../../../drawing/palette.ts";
+import { sparesOf } from "../../../../../shared/plan/spares.ts";
 import type { Stop } from "../../state/notes/stops.ts";
 import type { RunController } from "../../state/run-controller.ts";
-import { layoutOf } from "../cluster-scene.ts";
+import { layoutsOf } from "../cluster-scene.ts";
 import { storedBytesMax } from "../png.ts";
 import { loadMarks } from "../terminal-moment.ts";
 import { ClipCanvas } from "./clip-canvas.ts";
@@ -34,11 +36,13 @@ async function prepareClip(run: RunController, options: ClipOptions, signal: Abo
 	const { id: runId, plan, client } = run;
 	const { range, theme, hasTerminal } = options;
 	const stops = stopsWithin(options.stops, range);
+	const layoutWith = layoutsOf(run);
 	const canvas = new ClipCanvas({
 		title: plan.title,
 		nodeNames: plan.nodes.map(({ name }) => name),
 		range,
-		layout: layoutOf(run),
+		layoutWith,
+		drawingSize: layoutWith(sparesOf(plan)).size,
 		palette: palettes[theme],
 		hasTerminal,
 		stops,

@@ -2,6 +2,7 @@
 
 import { memo, type ReactElement } from "react";
 import { nodeStateOf } from "../../../../../drawing/node-state.ts";
+import { findSpareTiles, spareGroupOf } from "../../../../../drawing/topology/spare-tiles.ts";
 import type { NodeView } from "../../../../../shared/events/snapshot.ts";
 import { isConsideredDead, isSuspectedByMost } from "../../../../../shared/projection/node-roles.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
@@ -10,12 +11,14 @@ import { areMessagesKnown, isLoadKnown } from "../../state/run-state.ts";
 import { ratePeriodText } from "../cluster-texts.ts";
 import { NodeStateText } from "../Icons.tsx";
 import { LoadBar, NoValue } from "./LoadBar.tsx";
+import { SpareRow } from "./SpareRow.tsx";
 import { type TableProps, TargetRow } from "./TargetRow.tsx";
 import { TargetTable } from "./TargetTable.tsx";
 
 const labels = strings.workspace;
 
 export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
+	const { plan } = useRun();
 	const nodes = useRunState((state) => state.listed?.view.nodes);
 	const selection = useRunState((state) => state.selection);
 	const picked = useRunState((state) => state.picked);
@@ -30,7 +33,12 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 		{ title: labels.load },
 		{ title: labels.perSecond, isRightAligned: true },
 	];
-	const matches = (nodes ?? []).flatMap((node, index) => (node.name.includes(filter) ? [{ node, index }] : []));
+	const named = (nodes ?? []).flatMap((node, index) => (node.name.includes(filter) ? [{ node, index }] : []));
+	const tiles = findSpareTiles(
+		plan,
+		named.flatMap(({ node, index }) => (node.status === "off" ? [index] : [])),
+	);
+	const matches = named.filter(({ node, index }) => node.status !== "off" || tiles.has(index));
 	return (
 		<TargetTable
 			title={labels.nodes}
@@ -41,6 +49,12 @@ export function NodeTable({ filter, onMenu }: TableProps): ReactElement {
 				const match = matches[rowIndex];
 				if (match === undefined) return null;
 				const { node, index } = match;
+				const text = tiles.get(index);
+				// The key passes from spare to spare, so that the focus stays on the row.
+				if (text !== undefined)
+					return (
+						<SpareRow key={spareGroupOf(plan, index)} rowIndex={rowIndex} node={index} name={node.name} text={text} />
+					);
 				return (
 					<NodeRow
 						key={node.name}

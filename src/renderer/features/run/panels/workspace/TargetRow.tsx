@@ -62,6 +62,7 @@ export function TargetRow({
 		<tr
 			aria-rowindex={rowIndex + 2}
 			aria-selected={isSelected}
+			data-node={target.kind === "node" ? target.node : undefined}
 			className={side === undefined ? undefined : `cone-${side}`}
 			onContextMenu={menu.onContextMenu}
 		>
