@@ -2,9 +2,8 @@
  * Every format of a time or a duration that people read. `formatDurationUs` in units.ts writes the form that Quorate
  * parses. A format that is marked as frozen is part of events, and so of digests. Pure.
  */
-import { formatDurationUs, formatThousands, tryParseDurationUs, usPerSecond } from "./units.ts";
+import { formatDurationUs, formatThousands, tryParseDurationUs, usPerMs, usPerSecond } from "./units.ts";
 
-const usPerMs = 1_000;
 const usPerMinute = 60 * usPerSecond;
 const usPerHour = 60 * usPerMinute;
 const usPerDay = 24 * usPerHour;

@@ -9,6 +9,7 @@ declare const brand: unique symbol;
 /** Microseconds on a node's local clock. An unbranded number is simulation time, which programs cannot read. */
 export type LocalUs = number & { readonly [brand]: "local" };
 
+export const usPerMs = 1_000;
 export const usPerSecond = 1_000_000;
 /** The latest representable time: 285 years. */
 export const usMax = Number.MAX_SAFE_INTEGER;

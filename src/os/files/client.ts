@@ -60,6 +60,8 @@ export interface FilesClientOptions {
 	readonly store?: StoreClient;
 	/** Approximate maximum duration of a request; a request to the store that has started is not cancelled. */
 	readonly patienceUs?: number;
+	/** False: `open` gives up when it has asked each copy once. */
+	readonly retriesReads?: boolean;
 }
 
 const listMax = 200;
@@ -74,6 +76,7 @@ export class FilesClient {
 	readonly #store: StoreClient;
 	readonly #view: ClusterView;
 	readonly #patienceUs: number;
+	readonly #retriesReads: boolean;
 	/** Distinguishes the clients of a node in the published facts. */
 	readonly #label: string;
 	#calls = 0;
@@ -81,11 +84,12 @@ export class FilesClient {
 	#number = 0;
 	#files = 0;
 
-	constructor(ctx: NodeContext, { store, patienceUs = 20_000_000 }: FilesClientOptions = {}) {
+	constructor(ctx: NodeContext, { store, patienceUs = 20_000_000, retriesReads = true }: FilesClientOptions = {}) {
 		this.#ctx = ctx;
 		this.#store = store ?? new StoreClient(ctx, { patienceUs, needsRaft: true });
 		this.#view = new ClusterView(ctx, this.#store);
 		this.#patienceUs = patienceUs;
+		this.#retriesReads = retriesReads;
 		this.#label = `${ctx.incarnation}.${ctx.random.below(callLabels)}`;
 	}
 
@@ -251,7 +255,8 @@ export class FilesClient {
 		const deadlineUs = this.#deadlineUs();
 		const cluster = yield* this.#cluster(deadlineUs);
 		if (cluster === null) return refuse("unavailable", noAnswer);
-		const reader = new FileReader(this.#ctx, this.#store, this.#view, cluster.settings, { deadlineUs, observer });
+		const request = { deadlineUs: this.#retriesReads ? deadlineUs : 0, observer };
+		const reader = new FileReader(this.#ctx, this.#store, this.#view, cluster.settings, request);
 		for (let replaced = 0; replaced <= replacedMax; replaced++) {
 			const found = yield* this.#find(path);
 			if (!found.ok)

@@ -5,15 +5,21 @@
 
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
+import { usPerSecond } from "../../shared/units.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentFor } from "../common/content.ts";
+import { StoreClient } from "../database/store-client.ts";
 import { hasShortPatience } from "../database/store-client-versions.ts";
+import { rangeLimitMax } from "../store/contract.ts";
+import { blocksServiceName } from "./blocks/block-server.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
 import type { FilesResult } from "./contract.ts";
+import { afterPrefix, keys } from "./records.ts";
 
 export const thinkTimer = "files-user.think";
 const savedMeasure = "files-user.savedBytes";
 const openedMeasure = "files-user.openedBytes";
+const listPauseUs = 250_000;
 const drawnMax = 4_294_967_295;
 
 const settings = [
@@ -77,6 +83,14 @@ const settings = [
 		default: "20s",
 	},
 	{
+		key: "readsPerSecond",
+		label: "Steady reads",
+		help: "Above 0, each file is saved once and then only read, at this rate. Such a read asks each copy once.",
+		type: { kind: "number", from: 0, to: 1_000 },
+		default: 0,
+		neverCures: "all",
+	},
+	{
 		key: "lasts",
 		label: "Stop after",
 		help: "The users stop after this time.",
@@ -94,13 +108,16 @@ function configure(given: PlainValue): UserConfig {
 class User {
 	readonly #ctx: NodeContext;
 	readonly #config: UserConfig;
+	readonly #store: StoreClient;
 	readonly #files: FilesClient;
 	readonly #tally: { [outcome: string]: number } = {};
 
 	constructor(ctx: NodeContext, config: UserConfig) {
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#files = new FilesClient(ctx, { patienceUs: config.patienceUs });
+		const { patienceUs, readsPerSecond } = config;
+		this.#store = new StoreClient(ctx, { patienceUs, needsRaft: true });
+		this.#files = new FilesClient(ctx, { store: this.#store, patienceUs, retriesReads: readsPerSecond === 0 });
 	}
 
 	service(): Service {
@@ -108,7 +125,36 @@ class User {
 	}
 
 	#boot(): void {
-		for (let worker = 0; worker < this.#config.workers; worker++) this.#ctx.spawn(this.#work());
+		if (this.#config.readsPerSecond > 0) this.#ctx.spawn(this.#readSteadily());
+		else for (let worker = 0; worker < this.#config.workers; worker++) this.#ctx.spawn(this.#work());
+	}
+
+	/** A read does not wait for the one before it, so an outage fails as many reads as it lasts. */
+	*#readSteadily(): Task {
+		const ctx = this.#ctx;
+		const { files, bytes, readsPerSecond, lastsUs } = this.#config;
+		const paths = Array.from({ length: files }, (_, index) => `${ctx.self.name}/file-${index}`);
+		const saved: string[] = [];
+		const save = function* (client: FilesClient, path: string): Task {
+			if ((yield* client.save(path, contentFor(path, 0, bytes))).ok) saved.push(path);
+		};
+		yield* this.#waitForMachines();
+		for (const path of paths) ctx.spawn(save(this.#files, path));
+		for (let count = 0; ctx.monoUs() < lastsUs; count++) {
+			const path = saved[count % files];
+			if (path !== undefined) ctx.spawn(this.#openSome(path));
+			yield* ctx.sleep(Math.ceil(usPerSecond / readsPerSecond), thinkTimer);
+		}
+	}
+
+	/** Otherwise all copies would be on the machines that the steward lists first. */
+	*#waitForMachines(): Task {
+		const count = this.#ctx.nodes.filter(({ services }) => services.includes(blocksServiceName)).length;
+		for (;;) {
+			const listed = yield* this.#store.range(keys.machines, afterPrefix(keys.machines), rangeLimitMax);
+			if (listed.ok && listed.value.length >= Math.min(count, rangeLimitMax)) return;
+			yield* this.#ctx.sleep(listPauseUs, thinkTimer);
+		}
 	}
 
 	*#work(): Task {
