@@ -23,6 +23,7 @@ import { benchGo } from "./go-programs.ts";
 import { benchLabStart } from "./lab-start.ts";
 import { benchManyRuns } from "./many-runs.ts";
 import { benchMarking } from "./marking.ts";
+import { benchMeasure } from "./measure.ts";
 import { benchMillion } from "./million.ts";
 import { benchOneComputer } from "./one-computer.ts";
 import { benchOneFile, benchPageStart } from "./one-file.ts";
@@ -68,6 +69,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	files: benchFiles,
 	marking: benchMarking,
 	"similar-answers": benchSimilarAnswers,
+	measure: benchMeasure,
 	sweep: benchSweep,
 	"sweep-memory": benchSweepMemory,
 	programs: benchPrograms,

@@ -15,6 +15,7 @@ export const purposes = {
 	tie: 6,
 	hiddenFault: 7,
 	requestError: 8,
+	outage: 9,
 } as const;
 
 const multiplier0 = 0xd2511f53;

@@ -46,7 +46,7 @@ const marginBottom = 34;
 export const chartLinesMax = colours.length;
 
 /** Rounds up to 1, 2, 2.5 or 5 times a power of ten. */
-function roundUp(value: number): number {
+export function roundUp(value: number): number {
 	let unit = 1;
 	while (unit < value) unit *= 10;
 	while (unit > value && unit > 1e-6) unit /= 10;

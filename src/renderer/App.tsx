@@ -43,6 +43,9 @@ import { SolverGate } from "./parts/SolverGate.tsx";
 import { useStore } from "./state/store.ts";
 import { strings } from "./strings.ts";
 
+const MeasureDialog = lazy(async () => ({
+	default: (await import("./features/batches/MeasureDialog.tsx")).MeasureDialog,
+}));
 const SweepDialog = lazy(async () => ({ default: (await import("./features/batches/SweepDialog.tsx")).SweepDialog }));
 const SearchDialog = lazy(async () => ({
 	default: (await import("./features/batches/SearchDialog.tsx")).SearchDialog,
@@ -156,9 +159,14 @@ function Dialogs(): ReactElement | null {
 			{dialog.kind === "export" && <ExportDialog />}
 			{dialog.kind === "untilTime" && <RunUntilDialog />}
 			<Suspense fallback={null}>
+				{dialog.kind === "measure" && (
+					<SolverGate key={run.id} tool="sweep">
+						<MeasureDialog line={dialog.line} />
+					</SolverGate>
+				)}
 				{dialog.kind === "sweep" && (
 					<SolverGate key={run.id} tool="sweep">
-						<SweepDialog />
+						<SweepDialog varied={dialog.varied} />
 					</SolverGate>
 				)}
 				{dialog.kind === "search" && (

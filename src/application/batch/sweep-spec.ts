@@ -6,6 +6,7 @@ import type { ParameterDescription } from "../../shared/lab/describe.ts";
 import { overrideValues, type ParameterValue } from "../../shared/lab/parameters.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { formatThousands } from "../../shared/units.ts";
+import { question } from "./question.ts";
 import { parseValueList, type ValueList } from "./value-list.ts";
 
 /**
@@ -28,6 +29,8 @@ export const sweepSpec = z.strictObject({
 	exploreRaces: z.boolean(),
 	/** Value expressions of the check language: `p99 of visit`. */
 	measures: list(text(1_000), sweepLimits.measures),
+	/** Makes it a measurement, which has its own axis, scenario and measures. Each setting then has one value. */
+	question: question.optional(),
 });
 export type SweepSpec = Infer<typeof sweepSpec>;
 

@@ -1,6 +1,6 @@
 /**
- * Calls for sweeps, searches and tests, together called batches. Each works on the lab of an open run, and runs as a
- * job, which `jobs.cancel` stops. Pure.
+ * Calls for sweeps, measurements, searches and tests, together called batches. Each works on the lab of an open run, and
+ * runs as a job, which `jobs.cancel` stops. Pure.
  */
 
 import {
@@ -19,6 +19,8 @@ import {
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { faultKinds } from "../../shared/search/fault-kinds.ts";
 import { searchFailure, searchProgress, searchResult, searchSpec } from "../../shared/search/search-spec.ts";
+import { curve } from "../../shared/view/curve.ts";
+import { offeredQuestion, question, shellLine } from "../batch/question.ts";
 import { sweepLayout, sweepRow } from "../batch/sweep-row.ts";
 import { sweepSpec } from "../batch/sweep-spec.ts";
 import { jobView } from "./library-views.ts";
@@ -70,6 +72,31 @@ export const batchCalls = {
 	"sweeps.open": { request: z.strictObject({ batch: batchId, index, speed }), reply: z.strictObject({ run: runView }) },
 	/** The CSV file of a finished sweep, for `files.save`. */
 	"sweeps.export": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ ticket }) },
+
+	/** The questions that fit the run's lab, and the lines of its shell that have run tasks, the latest first. */
+	"measurements.offer": {
+		request: z.strictObject({ runId }),
+		reply: z.strictObject({ questions: list(offeredQuestion, 3), lines: list(shellLine.shape.line, 100) }),
+	},
+	/**
+	 * Repeated like `sweeps.start`. It takes the lab's settings and a line's files from the run. `sessionArguments` make
+	 * the command line take the same files.
+	 */
+	"measurements.start": {
+		request: z.strictObject({ runId, question, seeds: z.int().min(1).max(100) }),
+		reply: startReply.extend({ sessionArguments: list(text(100), 4) }),
+	},
+	/** `curve` is null until a run has finished. */
+	"measurements.read": {
+		request: z.strictObject({ batch: batchId }),
+		reply: z.strictObject({ job: batchJobView, done: count, total: count, curve: curve.nullable() }),
+	},
+	/** Like `sweeps.open`, for a run of the point with this count. */
+	"measurements.open": {
+		request: z.strictObject({ batch: batchId, count, speed }),
+		reply: z.strictObject({ run: runView }),
+	},
+	"measurements.export": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ ticket }) },
 
 	/** The checks and kinds of faults that this search would use, with its defaults resolved. */
 	"searches.preview": {

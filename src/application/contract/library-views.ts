@@ -1,4 +1,5 @@
 /** Reply schemas for labs, sessions, notes and jobs. Pure. */
+
 import { checkResults } from "../../shared/check/result.ts";
 import {
 	branchNumber,
@@ -16,6 +17,7 @@ import {
 } from "../../shared/encoding/schema.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { labTopics } from "../../shared/lab/topics.ts";
+import { curve } from "../../shared/view/curve.ts";
 import { couplingReport } from "./coupling.ts";
 import { detail, errorView } from "./views.ts";
 
@@ -150,12 +152,13 @@ export const noteView = z.strictObject({
 	wallMs: z.number(),
 	text: text(65_536),
 	pin: notePin.optional(),
+	curve: curve.optional(),
 });
 
 const jobStates = ["running", "done", "failed", "cancelled"] as const;
 export const jobView = z.strictObject({
 	id: jobId,
-	kind: z.enum(["verify", "export", "coupling", "sweep", "search", "test"]),
+	kind: z.enum(["verify", "export", "coupling", "sweep", "measurement", "search", "test"]),
 	state: z.enum(jobStates),
 	/** Progress, such as events processed, out of `total`. */
 	done: count,

@@ -149,6 +149,7 @@ export const sessionCalls = {
 			eventIndex: z.int().min(-1),
 			text: z.string().min(1).max(noteCharsMax),
 			pin: notePin.optional(),
+			curve: noteView.shape.curve,
 		}),
 		reply: z.strictObject({ note: noteView }),
 	},

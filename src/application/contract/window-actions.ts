@@ -160,7 +160,7 @@ export const windowActions = [
 		menu: { title: "Save As…", accelerator: "CmdOrCtrl+Shift+S" },
 	},
 	{ id: "verify", text: "Verify this session", group: "sessions", modes: runModes, menu: { title: "Verify" } },
-	{ id: "sweep", text: "Sweep seeds and parameters", group: "sessions", modes: runModes },
+	{ id: "measure", text: "Measure, or sweep seeds and settings", group: "sessions", modes: runModes },
 	{ id: "findFailure", text: "Find a failure", group: "sessions", modes: runModes },
 	{ id: "about", text: "About Quorate", group: "sessions", menu: { title: "About Quorate" } },
 ] as const satisfies readonly WindowActionEntry[];

@@ -62,7 +62,7 @@ export interface SearchState {
 
 const common = { id: text(64), isDone: z.boolean() };
 const savedBatch = z.discriminatedUnion("kind", [
-	z.strictObject({ kind: z.literal("sweep"), ...common, spec: sweepSpec, state: sweepState }),
+	z.strictObject({ kind: z.literal(["sweep", "measurement"]), ...common, spec: sweepSpec, state: sweepState }),
 	z.strictObject({ kind: z.literal("search"), ...common, spec: searchSpec, state: searchState }),
 ]);
 export type SavedBatch = z.output<typeof savedBatch>;

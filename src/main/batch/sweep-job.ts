@@ -10,15 +10,19 @@ import { serviceTables } from "../../os/registry.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
 import { isSandboxFull } from "../sandbox/memory-budget.ts";
 import { executeHeadless } from "./headless-executor.ts";
+import { compileMeasured, measurementRun } from "./measure/measurement.ts";
 
 /** Runs are ordered by combination, so a thread needs only the last few. */
 const compiled = new LRUCache<string, CompiledCombination>({ max: 16 });
 
-function cachedCombination(setup: SweepSetup, combination: number): CompiledCombination {
+const compileAnew = (setup: SweepSetup, combination: number): CompiledCombination =>
+	setup.spec.question === undefined
+		? compileCombination(serviceTables, setup, setup.layout.grid, combination)
+		: compileMeasured(setup, combination);
+
+export function cachedCombination(setup: SweepSetup, combination: number): CompiledCombination {
 	const key = `${setup.id} ${combination}`;
-	const entry =
-		compiled.get(key) ??
-		(combination === 0 ? setup.first : compileCombination(serviceTables, setup, setup.layout.grid, combination));
+	const entry = compiled.get(key) ?? (combination === 0 ? setup.first : compileAnew(setup, combination));
 	compiled.set(key, entry);
 	return entry;
 }
@@ -29,9 +33,12 @@ export const combinationWarnings = (setup: SweepSetup, combination: number): rea
 
 export async function sweepRun(setup: SweepSetup, index: number): Promise<SweepRow> {
 	const { combination, seed } = runAt(setup.layout.grid, index);
-	const compiledCombination = cachedCombination(setup, combination);
+	const run =
+		setup.spec.question === undefined
+			? measuredRun(serviceTables, setup, cachedCombination(setup, combination), seed)
+			: measurementRun(setup, index);
 	try {
-		return await executeHeadless(measuredRun(serviceTables, setup, compiledCombination, seed));
+		return await executeHeadless(run);
 	} catch (error) {
 		if (isSandboxFull(error)) throw error;
 		// One run that hits a bug must not cost the results of all others.

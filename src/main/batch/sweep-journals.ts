@@ -10,8 +10,7 @@ import { type Part, wholeBatch } from "../../application/batch/part.ts";
 import { type SweepRow, sweepLayout, sweepRow } from "../../application/batch/sweep-row.ts";
 import { combinationCount, runCount, sweepLimits, sweepSpec } from "../../application/batch/sweep-spec.ts";
 import { SweepSummary } from "../../application/batch/sweep-summary.ts";
-import { compileCombination, type SweepSetup } from "../../engine/sweep/sweep-setup.ts";
-import { serviceTables } from "../../os/registry.ts";
+import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -22,6 +21,7 @@ import { type JournalHeader, JournalWriter, journalProgress, readJournal, readJo
 import { journalPath } from "./merge.ts";
 import { servicesChangedSince } from "./released-simulators.ts";
 import { type RowSource, SavedRuns } from "./saved-runs.ts";
+import { cachedCombination } from "./sweep-job.ts";
 import { isSweepCsvOf } from "./sweep-table.ts";
 
 /** Saved with each journal, so that a merge or a summary needs no other input. */
@@ -100,7 +100,7 @@ function isRelated(first: SweepHeader, second: SweepHeader): boolean {
 function usesAnyOf(services: ReadonlySet<string>, setup: SweepSetup): boolean {
 	const { grid } = setup.layout;
 	for (let combination = 0; combination < combinationCount(grid); combination++) {
-		const { nodes } = compileCombination(serviceTables, setup, grid, combination).plan;
+		const { nodes } = cachedCombination(setup, combination).plan;
 		if (nodes.some((node) => node.services.some(({ service }) => services.has(service)))) return true;
 	}
 	return false;

@@ -12,6 +12,7 @@ const loaders = new Map<string, () => Promise<AddCommand>>([
 	["lab", async () => (await import("./library/lab-program.ts")).addLabCommands],
 	["lessons", async () => (await import("./library/lessons-command.ts")).addLessonsCommand],
 	["run", async () => (await import("./run/run-command.ts")).addRunCommand],
+	["measure", async () => (await import("./batch/measure-command.ts")).addMeasureCommand],
 	["sweep", async () => (await import("./batch/sweep-command.ts")).addSweepCommand],
 	["search", async () => (await import("./batch/search-command.ts")).addSearchCommand],
 	["test", async () => (await import("./test/test-command.ts")).addTestCommand],

@@ -1,5 +1,5 @@
 /**
- * Starts the threads of `sweep`, `search` or `why` before the rest of the CLI is loaded, so that they load the
+ * Starts the threads of a command with many runs before the rest of the CLI is loaded, so that they load the
  * simulator on otherwise idle cores. Must not import the simulator itself. Thread: main.
  */
 import { isDeepStrictEqual } from "node:util";
@@ -9,7 +9,7 @@ import { BatchPool } from "../batch/batch-pool.ts";
 import type { WorkLimits } from "../threads/task-pool.ts";
 import { addPoolOptions, type PoolFlags, parseWorkLimits } from "./pool-flags.ts";
 
-const batchCommands: readonly string[] = ["sweep", "search", "why"];
+const batchCommands: readonly string[] = ["measure", "sweep", "search", "why"];
 /** The size of the batch is not known yet, and a small one would not use all cores of a large computer. */
 const threadsMax = 4;
 

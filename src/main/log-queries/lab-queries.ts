@@ -1,5 +1,6 @@
 /** The queries that list, read and compile labs and lessons. They run on a reader thread, so they may block. */
 
+import type { SweepRow } from "../../application/batch/sweep-row.ts";
 import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
 import type { CallRequest } from "../../application/contract/calls.ts";
 import { reopenTask, type TaskFiles } from "../../application/design-task/saved-task.ts";
@@ -8,12 +9,13 @@ import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { recoverOverrides, withAttachmentNames } from "../../engine/run/recover-overrides.ts";
 import { prepareSearch } from "../../engine/search/search-setup.ts";
-import { prepareSweep } from "../../engine/sweep/sweep-setup.ts";
+import { prepareSweep, type SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { type FailedRun, findDesignRemedies } from "../../engine/why/design-remedies.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { type AssignedLesson, questionsToAssign } from "../assignment/new-assignment.ts";
+import { measuredLab, measurementSpec, offerQuestions, prepareMeasurement } from "../batch/measure/measurement.ts";
 import { withSweptSettings } from "../batch/swept-settings.ts";
 import { findCourseLesson } from "../catalog/course-catalog.ts";
 import type { FileSummaries } from "../catalog/file-summaries.ts";
@@ -36,6 +38,13 @@ interface InLibrary {
 interface ForWindow extends InLibrary {
 	/** Hides the library's own lessons, which can be those of an assignment, with its answers. */
 	readonly isGuest?: boolean;
+}
+
+/** `lab` also has the files that the user has added to the run. */
+interface MeasuredRun {
+	readonly lab: LabText;
+	readonly plan: Plan;
+	readonly labText: string;
 }
 
 export function createLabQueries(registry: ServiceRegistry, summaries: FileSummaries) {
@@ -64,6 +73,21 @@ export function createLabQueries(registry: ServiceRegistry, summaries: FileSumma
 		},
 		prepareSweep: ({ lab, spec }: { readonly lab: LabText; readonly spec: SweepSpec }) =>
 			prepareSweep(engineContext, withSweptSettings(lab, spec), spec),
+		offerQuestions: ({ lab, plan, labText }: MeasuredRun) =>
+			offerQuestions(lab, recoverOverrides(serviceTables, plan, labText)),
+		measurementSpec: ({ plan, labText, ...asked }: MeasuredRun & Parameters<typeof measurementSpec>[1]) =>
+			measurementSpec(recoverOverrides(serviceTables, plan, labText), asked),
+		prepareMeasurement: ({ lab, spec }: { readonly lab: LabText; readonly spec: SweepSpec }) =>
+			prepareMeasurement(lab, spec),
+		measuredLab: ({
+			setup,
+			index,
+			row,
+		}: {
+			readonly setup: SweepSetup;
+			readonly index: number;
+			readonly row: SweepRow;
+		}) => measuredLab(setup, index, row),
 		prepareSearch: ({ lab, spec }: { readonly lab: LabText; readonly spec: SearchSpec }) =>
 			prepareSearch(engineContext, lab, spec),
 		designLab: (texts: { readonly task: LabText; readonly design: string }) => buildDesignLab(serviceTables, texts),

@@ -13,6 +13,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { ScenarioAttachments } from "../../shared/lab/scenario-attachments.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
+import { ShellHistory } from "../batch/measure/shell-history.ts";
 import { explainShownRun, type ShownQuestion, shownRunOf } from "../batch/why/shown-failures.ts";
 import { SeriesFold } from "../export/series.ts";
 import { externalCommands } from "../run/external-commands.ts";
@@ -254,6 +255,18 @@ export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDepend
 				sliceEvents,
 				yieldControl,
 			}),
+		shellHistory: async ({ location, line }: InLog & { readonly line: string | null }, hooks) => {
+			const history = new ShellHistory(logs.open(location).session.plan);
+			await scanInSlices(scanContext(location, hooks), {}, (event) => {
+				history.apply(event);
+				return false;
+			});
+			return {
+				lines: history.lines,
+				untilUs: history.untilUs,
+				measured: line === null ? null : history.measurable(line),
+			};
+		},
 		scenario: async ({ location, plan, labText }: InLog & { readonly plan: Plan; readonly labText: string }, hooks) => {
 			const commands = await manualCommands(scanContext(location, hooks));
 			const attachments = new ScenarioAttachments(detachFiles(labText).files, plan);

@@ -11,6 +11,10 @@ const otherQueryNeeds: { readonly [Name in Exclude<QueryName, `log.${string}`>]:
 		designRemedies: withoutFiles,
 
 		designLab: briefWithoutFiles,
+		measuredLab: briefWithoutFiles,
+		measurementSpec: briefWithoutFiles,
+		offerQuestions: briefWithoutFiles,
+		prepareMeasurement: briefWithoutFiles,
 		prepareSearch: briefWithoutFiles,
 		prepareSweep: briefWithoutFiles,
 		prepareTask: briefWithoutFiles,
@@ -41,6 +45,7 @@ const otherQueryNeeds: { readonly [Name in Exclude<QueryName, `log.${string}`>]:
 		scenario: withFiles,
 		revision: withFiles,
 		settle: withFiles,
+		shellHistory: withFiles,
 		shownRun: withFiles,
 		summary: withFiles,
 		takeRun: withFiles,

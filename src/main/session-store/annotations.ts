@@ -28,8 +28,11 @@ export function insertNote(database: Database, run: number, note: Omit<SessionNo
 	database.prepare(sql).run(storedBranch(run, note.branch), note.eventIndex, note.wallMs, note.text);
 	const id = lastInsertId(database);
 	if (note.pin !== undefined) putPin(database, run, id, note.pin);
+	if (note.curve !== undefined) putField(database, run, curveField(id), note.curve as JsonValue);
 	return id;
 }
+
+export const curveField = (noteId: number): SessionFieldKey => ({ subject: "note", of: noteId, name: "curve" });
 
 export const pinField = (noteId: number): SessionFieldKey => ({ subject: "note", of: noteId, name: "pin" });
 

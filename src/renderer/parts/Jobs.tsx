@@ -14,6 +14,7 @@ function jobText({ kind, state, error, verdict, file }: JobView): string {
 		const firstMismatch = verdict.branches.find(({ same }) => !same);
 		return verdict.result === "same" ? strings.job.same : `${strings.job[verdict.result]} ${firstMismatch?.text ?? ""}`;
 	}
+	if (kind === "measurement") return state === "running" ? strings.measure.running : strings.measure.finished;
 	if (kind === "sweep" || kind === "search")
 		return state === "running" ? strings[kind].running : strings[kind].finished;
 	return file?.name ?? (kind === "test" ? strings.workbench.test.button : strings.job[kind]);

@@ -19,6 +19,7 @@ export interface AppHost extends RunHost {
 	openDialog(dialog: Dialog | null): void;
 	start(request: CallRequest<"runs.start">): Promise<RunView | undefined>;
 	openRun(run: RunView, atUs?: number): Promise<void>;
+	openSession(session: string, branch?: number): Promise<void>;
 	leaveRun(): void;
 	goHome(page?: AppState["page"]): void;
 }

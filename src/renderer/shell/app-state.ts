@@ -27,7 +27,9 @@ export type Dialog =
 	| ({ readonly kind: "newRun"; readonly lab: string; readonly sourceId?: string } & Partial<RunOptions>)
 	| { readonly kind: "palette"; readonly line: string }
 	| { readonly kind: "keys" }
-	| { readonly kind: "export" | "sweep" | "search" }
+	| { readonly kind: "export" | "search" }
+	| { readonly kind: "measure"; readonly line?: string }
+	| { readonly kind: "sweep"; readonly varied?: { readonly name: string; readonly values: string } }
 	| { readonly kind: "oldRuns" }
 	| { readonly kind: "emptyTrash"; readonly sessions: readonly SessionEntry[] }
 	| { readonly kind: "makeAssignment" | "platformSetup" }

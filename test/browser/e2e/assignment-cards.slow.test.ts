@@ -65,7 +65,7 @@ test("the solvers are off in an explored run, after a reload, and in another run
 	await expectOff("Find a failure…");
 	await fixture.lab.reload();
 	await page.locator(".lab-head").waitFor();
-	await expectOff("Sweep…");
+	await expectOff("Measure…");
 	await fixture.openRun({ lab: "ping", commands: ["100ms crash server-1"], time: "4s" });
 	await page.getByText("Your assignment turns off the search for causes").waitFor();
 	await expectOff("Find a failure…");

@@ -129,7 +129,7 @@ test("a crash is made repeating, hidden and conditional in its form, and a sweep
 		"Crash raft-1, raft-2, whenever the number of lost messages is at least 1, 200 ms later, for 1.2 s",
 	).waitFor();
 	expect(await runAxe(driver.page, { ruleIds: undefined, within: ".editor-body" })).toEqual([]);
-	await driver.button("Sweep…").click();
+	await driver.button("Measure…").click();
 	await driver.page.getByRole("dialog").getByRole("button", { name: "Start sweep" }).waitFor();
 });
 

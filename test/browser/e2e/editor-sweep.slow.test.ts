@@ -38,7 +38,8 @@ test("a sweep of a lab without parameters says how many servers keep the load un
 	const dialog = page.getByRole("dialog");
 	await user.click("Run the lab");
 	await user.click("Menu");
-	await user.click(menuItem("Sweep…"));
+	await user.click(menuItem("Measure…"));
+	await user.click(/^Your own question/);
 	await user.click("Vary a setting");
 	await user.click(menuItem("web"));
 	await user.click(menuItem("Number of web nodes"));
@@ -71,7 +72,7 @@ test("a sweep of a lab without parameters says how many servers keep the load un
 	await driver.button("Next failed run").click();
 	await driver.button("Open run").click();
 	await page.locator(".check.bad", { hasText: "less than 80%" }).waitFor();
-	await driver.chooseMenuItem("Menu", "Sweep…");
+	await driver.button("Back to the plot").click();
 	await answer.getByText(`Number of web nodes: ${enough?.count} is the lowest`).waitFor();
 });
 
@@ -88,7 +89,7 @@ test("five Raft servers that were placed one by one get one election timeout, ch
 	const text = await exportedText();
 	await user.click("Run the lab");
 	await user.click("Menu");
-	await user.click(menuItem("Sweep…"));
+	await user.click(menuItem("Measure…"));
 	await user.click("Vary a setting");
 	await user.click(menuItem("all store nodes"));
 	await user.click(menuItem("Election timeout (all store nodes)"));

@@ -24,7 +24,7 @@ const forgettableEntries = [
 /** A lock file, and folders that the host empties by itself when a window disconnects. */
 const harmlessEntries = [".editor-lock", ".incoming", ".scratch"];
 /** The host keeps the results of these jobs in memory. */
-const batchKinds = ["search", "sweep", "test"];
+const batchKinds = ["measurement", "search", "sweep", "test"];
 const unusedDraftId = "0".repeat(16);
 const discardedPrefix = "discarded ";
 

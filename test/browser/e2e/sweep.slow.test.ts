@@ -18,7 +18,7 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	const dialog = page.getByRole("dialog");
 	const plot = dialog.getByRole("slider", { name: "Run in the plot" });
 	await openRun({ lab: "split-brain" });
-	await driver.chooseMenuItem("Menu", "Sweep…");
+	await driver.chooseMenuItem("Menu", "Measure…");
 	await driver.button("Vary a setting").click();
 	await page.getByRole("menuitem", { name: tokensTitle }).click();
 	await dialog.getByLabel("Seeds", { exact: true }).fill("15000");
@@ -41,7 +41,7 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	expect(await driver.seed()).toBe("1");
 
 	await fixture.lab.reload();
-	await driver.chooseMenuItem("Menu", "Sweep…");
+	await driver.chooseMenuItem("Menu", "Measure…");
 	await dialog.getByText("3 of 6 runs failed.").waitFor();
 	const csv = readFileSync(await fixture.lab.saveFile(() => driver.button("Save as CSV").click()), "utf8");
 	expect(csv.trimEnd().split("\r\n")).toHaveLength(7);
@@ -49,10 +49,10 @@ test("a sweep is plotted, its points open their runs by pointer and keyboard, an
 	await dialog.getByRole("row", { name: /^ignored 3 3 \(100%\)/ }).waitFor();
 	await driver.button("Plot").click();
 	for (const key of ["ArrowRight", "Enter"]) await plot.press(key);
-	await page.locator(".notice", { hasText: "Seed 2." }).waitFor();
+	await page.locator(".notice", { hasText: "seed 2." }).waitFor();
 	expect(await driver.seed()).toBe("2");
 
-	await driver.chooseMenuItem("Menu", "Sweep…");
+	await driver.chooseMenuItem("Menu", "Measure…");
 	await driver.button("More seeds").click();
 	await dialog.getByText("6 of 12 runs failed.").waitFor();
 	expect(await dialog.getByLabel("Seeds", { exact: true }).inputValue()).toBe("6");
@@ -76,7 +76,7 @@ test("a sweep adds the user's commands, charts a program's own number, and shows
 	writeFileSync(join(folder, "lab.yaml"), JSON.stringify(lab));
 	writeFileSync(join(folder, "main.js"), source);
 	await openRun({ lab: lab.id, commands: ["1s crash n1"] });
-	await driver.chooseMenuItem("Menu", "Sweep…");
+	await driver.chooseMenuItem("Menu", "Measure…");
 	await driver.button("Add your commands").click();
 	await driver.button("Vary a setting").click();
 	await page.getByRole("menuitem", { name: "Step", exact: true }).click();

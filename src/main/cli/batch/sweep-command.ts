@@ -4,7 +4,7 @@ import { indexInBatch, type Part, partSize, wholeBatch } from "../../../applicat
 import { type SweepRow, sweepRow } from "../../../application/batch/sweep-row.ts";
 import { combinationCount, runCount, type SweepSpec } from "../../../application/batch/sweep-spec.ts";
 import { SweepSummary } from "../../../application/batch/sweep-summary.ts";
-import { prepareSweep } from "../../../engine/sweep/sweep-setup.ts";
+import { prepareSweep, type SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../../batch/identity.ts";
@@ -47,7 +47,7 @@ import {
 	requireWritableOut,
 	withBatchControls,
 } from "./batch-flags.ts";
-import { sweepReportLines } from "./sweep-report.ts";
+import { curveLines, sweepReportLines } from "./sweep-report.ts";
 
 interface SweepFlags
 	extends AttachFlag,
@@ -61,7 +61,9 @@ interface SweepFlags
 	readonly summary?: boolean;
 }
 
-type TableFlags = SweepFlags & { readonly out: string };
+/** What a sweep needs once its setup is known. */
+type ExecutionFlags = AttachFlag & PoolFlags & LibraryFlag & Pick<SweepFlags, "out" | "force">;
+type TableFlags = ExecutionFlags & { readonly out: string };
 
 const seedsDefault = 100;
 
@@ -100,7 +102,7 @@ interface Sweep extends JournaledSweep {
 	readonly workLimits: WorkLimits;
 }
 
-function readSweep(labName: string, flags: SweepFlags): Sweep {
+function readSetup(labName: string, flags: SweepFlags): SweepSetup {
 	const spec: SweepSpec = {
 		variant: flags.variant ?? "",
 		// Not `random`: parts and a resumed sweep need the same seeds.
@@ -115,16 +117,25 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 		exploreRaces: flags.exploreRaces === true,
 		measures: flags.measure,
 	};
-	const workLimits = parseWorkLimits(flags);
-	const setup = prepareSweep(
+	return prepareSweep(
 		engineContext,
 		withAttachedFiles(readLab(resolveLabName(labName, libraryOf(flags))), readAttachFlag(flags)),
 		spec,
 		parseRunLimits(flags),
 	);
-	const { lab, layout, limits, corrections } = setup;
+}
+
+interface SweepSource {
+	readonly labName: string;
+	readonly flags: ExecutionFlags;
+}
+
+function toSweep(setup: SweepSetup, { labName, flags }: SweepSource): Sweep {
+	const workLimits = parseWorkLimits(flags);
+	const { lab, spec, layout, limits, corrections } = setup;
 	// The grid replaces the settings, so that `3..5` and `3,4,5` are the same sweep.
-	const options = { ...spec, settings: layout.grid.axes, limits, workLimits: { ...workLimits, threads: undefined } };
+	const settings = spec.question === undefined ? layout.grid.axes : spec.settings;
+	const options = { ...spec, settings, limits, workLimits: { ...workLimits, threads: undefined } };
 	const identityWith = (seeds: number): BatchIdentity =>
 		identifyBatch("sweep", { labText: lab.text, options: { ...options, seeds }, corrections });
 	const header: SweepHeader = {
@@ -146,7 +157,7 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 async function sweepCommand(labName: string | undefined, flags: SweepFlags, context: BatchContext): Promise<ExitCode> {
 	const { terminal } = context;
 	const { out } = flags;
-	const part = parsePartFlags(flags);
+	parsePartFlags(flags);
 	if (flags.summary === true) return summariseSweep(labName, flags, terminal);
 	requireFileType(out, "csv");
 	// Whether an existing table may be replaced depends on the sweep.
@@ -156,8 +167,22 @@ async function sweepCommand(labName: string | undefined, flags: SweepFlags, cont
 		throw new QuorateError("usage", "No lab given", {
 			advice: "Example: quorate sweep split-brain --seeds 200 --out runs.csv",
 		});
-	const sweep = readSweep(labName, flags);
+	const setup = readSetup(labName, flags);
 	for (const warning of takenLabNameWarnings(labName, libraryOf(flags))) terminal.note(`Note: ${warning}`);
+	return runPreparedSweep(setup, { labName, flags }, context);
+}
+
+/** Runs a sweep, with a journal if it has `--out`, and prints its results. */
+export async function runPreparedSweep(
+	setup: SweepSetup,
+	source: SweepSource,
+	context: BatchContext,
+): Promise<ExitCode> {
+	const { terminal } = context;
+	const { flags } = source;
+	const { out } = flags;
+	const part = parsePartFlags(flags);
+	const sweep = toSweep(setup, source);
 	if (out !== undefined) return runJournaled(sweep, { ...flags, out }, { ...context, part });
 	const summary = new SweepSummary(sweep.setup.layout);
 	const openOutput = (): Output => ({ sink: { append: (row, index) => summary.add(row, index) } });
@@ -271,7 +296,11 @@ function summariseSweep(labName: string | undefined, flags: SweepFlags, terminal
 }
 
 /** The parts describe their sweep. If the command line does too, it must be the same one. */
-async function mergeSweep(labName: string | undefined, flags: TableFlags, terminal: Terminal): Promise<ExitCode> {
+async function mergeSweep(
+	labName: string | undefined,
+	flags: SweepFlags & TableFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	const found = findParts(flags.out, "sweep");
 	const header = toSweepHeader(found.header);
 	if (header === undefined)
@@ -282,7 +311,9 @@ async function mergeSweep(labName: string | undefined, flags: TableFlags, termin
 	if (labName === undefined && hasSweepOptions(flags))
 		throw new QuorateError("usage", "A merge cannot change the sweep", { advice: "Give only --merge and --out." });
 	const difference =
-		labName === undefined ? null : identityDifference(header.identity, readSweep(labName, flags).header.identity);
+		labName === undefined
+			? null
+			: identityDifference(header.identity, toSweep(readSetup(labName, flags), { labName, flags }).header.identity);
 	if (difference !== null)
 		throw new QuorateError("usage", `The parts of ${flags.out} were made with ${difference}`, {
 			kept: "Nothing was merged.",
@@ -313,6 +344,8 @@ async function writeTable(
 
 /** Failed checks are the data that a sweep collects, so they do not make it fail. */
 function report(summary: SweepSummary, details: SweepDetails, terminal: Terminal): ExitCode {
-	for (const line of sweepReportLines(summary, details)) terminal.line(line);
+	const { question } = details.spec;
+	const lines = question === undefined ? sweepReportLines(summary, details) : curveLines(question, summary);
+	for (const line of lines) terminal.line(line);
 	return summary.total("error") > 0 ? exitCodes.internal : exitCodes.ok;
 }

@@ -2,10 +2,13 @@
  * The summary that `quorate sweep` prints: how often each combination fails, its measures, and a command that repeats a
  * failure.
  */
+import { measuredCurve } from "../../../application/batch/measured-curve.ts";
+import type { Question } from "../../../application/batch/question.ts";
 import { combinationAt, runAt, runCount } from "../../../application/batch/sweep-spec.ts";
 import { type CombinationTally, formatShare, type SweepSummary } from "../../../application/batch/sweep-summary.ts";
 import { valueText } from "../../../shared/check/value-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { curveTable } from "../../../shared/view/curve.ts";
 import type { SweepDetails } from "../../batch/sweep-journals.ts";
 import { runArguments } from "../../run/run-arguments.ts";
 import { formatCount, printable } from "../format.ts";
@@ -123,4 +126,23 @@ export function sweepReportLines(summary: SweepSummary, details: SweepDetails): 
 	];
 	// Labs and parts can come from strangers.
 	return lines.map(printable);
+}
+
+/** The results of a measurement, in the words of the window. */
+export function curveLines(question: Question, summary: SweepSummary): readonly string[] {
+	const curve = measuredCurve(question, summary);
+	if (curve === null) return [];
+	const rows = curveTable(curve);
+	const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+	const table = rows.map((row) =>
+		row
+			.map((cell, column) => cell.padEnd(widthOf(column)))
+			.join("  ")
+			.trimEnd(),
+	);
+	const problems = (["overLimit", "error"] as const).flatMap((result) => {
+		const row = summary.firstRuns.get(result)?.row;
+		return row === undefined || row.status === "finished" ? [] : [`A run did not finish. ${row.reason}`];
+	});
+	return [curve.question, "", ...table, "", curve.headline, curve.detail, curve.method, ...problems].map(printable);
 }

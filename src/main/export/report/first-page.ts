@@ -12,6 +12,7 @@ import { formatAccountTime, formatTimeRange } from "../../../shared/time-text.ts
 import { buildHeading, filteredNodes } from "../drawings.ts";
 import { actionsSection } from "./report-actions.ts";
 import { causeText, causeTimesUs, fixText } from "./report-cause.ts";
+import { curvesSection } from "./report-curves.ts";
 import type { ReportData } from "./report-data.ts";
 import { damageLine, factsLine, resultLine, titleRow } from "./report-headline.ts";
 import { htmlElement, section, text } from "./report-html.ts";
@@ -96,6 +97,11 @@ function causeAndFixPart({ source }: ReportData, { incident }: ToldFailure): Par
 	};
 }
 
+function curvesPart(data: ReportData): Part {
+	const { html, figuresPx } = curvesSection(data);
+	return { html, heightPx: sectionPart(html).heightPx + figuresPx };
+}
+
 function timelineSection(data: ReportData, told: ToldFailure | undefined, roomPx: number): string {
 	const { source, filter, states, pins, shownUs, atUs } = data;
 	const svg = stateTimelineSvg({
@@ -121,7 +127,7 @@ export function firstPage(data: ReportData, told: ToldFailure | undefined, figur
 		...(told?.story ? [storyPart(told.story, figures)] : []),
 		...(told ? [causeAndFixPart(data, told)] : []),
 	];
-	const written = [sectionPart(notesSection(data)), sectionPart(answersSection(data))];
+	const written = [curvesPart(data), sectionPart(notesSection(data)), sectionPart(answersSection(data))];
 	const rerun = sectionPart(rerunSection(data), {
 		measure: measureIn(fonts.mono.regular, sheet.fontPx * codeFontRatio),
 	});

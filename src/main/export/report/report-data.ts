@@ -233,7 +233,11 @@ export function* readReportData(
 		notes,
 		pins,
 		otherNoteCount,
-		classifiedNotes: classifyNotes(notes, questions.length, options.by),
+		classifiedNotes: classifyNotes(
+			notes.filter(({ curve }) => curve === undefined),
+			questions.length,
+			options.by,
+		),
 		questions,
 		rerunCommandLine: rerunCommand(source, branch.branch),
 	};

@@ -18,7 +18,7 @@ import { htmlElement, section, text } from "./report-html.ts";
 const commandCharsMax = 240;
 const digestCharsShown = 12;
 
-const sessionFileWord = ({ path }: ExportSource): string =>
+export const sessionFileWord = ({ path }: ExportSource): string =>
 	joinShellWords([path === undefined ? "SESSION.quorate" : basename(path)]);
 
 /** For the first page. */

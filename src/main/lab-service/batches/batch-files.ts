@@ -13,7 +13,7 @@ import type { Owner } from "../connection/connection.ts";
 import type { BatchKind } from "../jobs/jobs.ts";
 
 const filesMax = 32;
-const namePattern = /^(sweep|search)-[0-9a-f]{16}\.json$/;
+const namePattern = /^(sweep|measurement|search)-[0-9a-f]{16}\.json$/;
 
 export const batchFolderOf = (libraryFolder: string, owner: Owner): string =>
 	join(libraryFolder, ".batches", owner ?? "");

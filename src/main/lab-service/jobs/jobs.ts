@@ -15,7 +15,7 @@ import type { FileTransfers } from "../transfers/file-transfers.ts";
 
 export type JobView = Infer<typeof jobView>;
 
-const batchKinds = ["sweep", "search", "test"] as const;
+const batchKinds = ["sweep", "measurement", "search", "test"] as const;
 export type BatchKind = (typeof batchKinds)[number];
 type JobResult = Partial<Pick<JobView, "verdict" | "file" | "coupling">>;
 

@@ -118,8 +118,8 @@ export const assignmentStrings = {
 	solvers: {
 		title: "This tool is turned off",
 		off: (assignment: string) =>
-			`The assignment “${assignment}” turns off “Find a failure”, sweeps and the search for causes in its labs.`,
-		names: { search: "“Find a failure”", sweep: "sweeps" },
+			`The assignment “${assignment}” turns off “Find a failure”, “Measure” and the search for causes in its labs.`,
+		names: { search: "“Find a failure”", sweep: "“Measure” and sweeps" },
 		toolOff: (assignment: string, tool: string) => `The assignment “${assignment}” turns off ${tool} in its labs.`,
 		until:
 			"Outside the assignment, the tool returns once you have saved the file to hand in and the deadline has passed. Without a deadline, it returns a week after you save it.",

@@ -8,7 +8,7 @@ import { Fragment, type ReactElement, type ReactNode, useEffect, useRef, useStat
 import type { SweepView } from "../../../application/contract/batch-calls.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { joinShellWords } from "../../../shared/text/shell-words.ts";
+import { joinShellWords, type ShellFamily } from "../../../shared/text/shell-words.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { IconButton } from "../../parts/IconButton.tsx";
@@ -137,6 +137,8 @@ export function BatchFrame<Spec>({
 	);
 }
 
+export const localShellFamily = (): ShellFamily => (navigator.platform.startsWith("Win") ? "windows" : "posix");
+
 function CommandLine({
 	kind,
 	lab,
@@ -146,10 +148,9 @@ function CommandLine({
 	const { plan } = useRun();
 	if (!useCapability("commandLine")) return null;
 	const name = lab.isInstalled ? lab.description.id : `${lab.description.id}.yaml`;
-	const shellFamily = navigator.platform.startsWith("Win") ? "windows" : "posix";
 	const command = joinShellWords(
 		["quorate", kind, name, ...commandArguments, ...attachArguments(commandArguments, plan)],
-		shellFamily,
+		localShellFamily(),
 	);
 	const copy = (): void => void app.messages.copy(command, { confirmation: labels.commandCopied });
 	return (

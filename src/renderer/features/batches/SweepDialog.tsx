@@ -21,7 +21,10 @@ import { type BatchLab, useBatchLab, useDraftForm } from "./use-batch-lab.ts";
 
 const labels = strings.sweep;
 
-export function SweepDialog(): ReactElement {
+/** A parameter to vary at first, if the lab has it. */
+type Varied = SweepSpec["settings"][number] | undefined;
+
+export function SweepDialog({ varied }: { readonly varied: Varied }): ReactElement {
 	const app = useApp();
 	const { title } = useRun().plan;
 	const lab = useBatchLab("sweep");
@@ -32,7 +35,7 @@ export function SweepDialog(): ReactElement {
 	return (
 		<Dialog title={`${labels.title}: ${title}`} className="batch-dialog" onClose={() => app.openDialog(null)}>
 			<p className="soft">{labels.about}</p>
-			{lab !== null && catalogue !== null && <Sweep lab={lab} catalogue={catalogue} />}
+			{lab !== null && catalogue !== null && <Sweep lab={lab} catalogue={catalogue} varied={varied} />}
 		</Dialog>
 	);
 }
@@ -64,13 +67,26 @@ function GivenCommands({
 	);
 }
 
-function Sweep({ lab, catalogue }: { readonly lab: BatchLab; readonly catalogue: Catalogue }): ReactElement {
+function withVaried({ setup, description }: BatchLab, varied: Varied): BatchLab["setup"] {
+	const isParameter = varied !== undefined && description.parameters.some(({ name }) => name === varied.name);
+	return isParameter ? { ...setup, parameters: { ...setup.parameters, [varied.name]: varied.values } } : setup;
+}
+
+function Sweep({
+	lab,
+	catalogue,
+	varied,
+}: {
+	readonly lab: BatchLab;
+	readonly catalogue: Catalogue;
+	readonly varied: Varied;
+}): ReactElement {
 	const app = useApp();
 	const { batches } = app;
 	const run = useRun();
 	const sweep = useStore(batches.store, (state) => state.sweep);
 	const [form, onChange] = useDraftForm(batches.drafts.sweep, draftKey(run.state.run), () =>
-		sweep === null ? initialSweepForm(lab.setup, run.plan) : sweepFormOf(sweep.spec),
+		sweep === null ? initialSweepForm(withVaried(lab, varied), run.plan) : sweepFormOf(sweep.spec),
 	);
 	const sweepLab = useMemo(() => readSweepLab(lab, catalogue), [lab, catalogue]);
 	const reading = useMemo(() => readSweepForm(form, lab.description, sweepLab.parameters), [form, lab, sweepLab]);

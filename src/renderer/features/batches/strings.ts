@@ -1,6 +1,7 @@
-/** UI strings for sweeps and searches. */
+/** UI strings for measurements, sweeps and searches. */
 import { checkLabel } from "../../../shared/failure-text/failure-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import type { Curve } from "../../../shared/view/curve.ts";
 
 const number = (count: number): string => count.toLocaleString("en");
 
@@ -22,10 +23,39 @@ export const batchStrings = {
 		changed: "These results are for earlier settings.",
 		restore: "Restore those settings",
 	},
+	measure: {
+		title: "Measure",
+		running: "Measuring",
+		finished: "The measurement has finished. Select “Measure” in that run to see its curve.",
+		own: "Your own question…",
+		ownHint: "The full sweep: vary any settings, and choose what to measure.",
+		counts: { machines: "Machines", copies: "Copies", servers: "Servers" },
+		value: { machines: "Line", copies: "Each machine is down", servers: "Visitors a second" },
+		down: (percent: number) => `${percent}% of the time`,
+		exampleLine: "To measure a line of your own, run it in the terminal first.",
+		states: { running: "Measuring…", cancelled: "Stopped.", failed: "", done: "" },
+		stop: "Stop",
+		continue: "Continue",
+		clickHint: "Click a point to open its run.",
+		plotLabel: ({ xTitle, yTitle, points }: Curve) =>
+			`${yTitle}. ${xTitle}: ${points.map(({ x, label }) => `${x}: ${label}`).join("; ")}`,
+		openPoint: (count: number, label: string) => `Open the run with ${count}: ${label}`,
+		opened: "This is the run of that point.",
+		showTable: "Show as table",
+		showPlot: "Show as plot",
+		conclusion: "Your conclusion, for the report",
+		add: "Add to the report",
+		added: "In the report",
+		save: "Save",
+		savePlot: "Save the plot as SVG",
+		saveRuns: "Save the runs as CSV",
+		notFinished: "The measurement has not finished.",
+		commandCopied: "Command copied. Save this run as a file, and give the command in its folder.",
+	},
 	sweep: {
 		title: "Sweep",
 		running: "Sweep is running",
-		finished: "Sweep finished. Select “Sweep” in that lab to see the results.",
+		finished: "Sweep finished. Its results are under “Measure” in that lab.",
 		start: "Start sweep",
 		continue: "Continue sweep",
 		about: "A sweep runs the lab many times, with different values and seeds, and compares the results.",
@@ -101,7 +131,8 @@ export const batchStrings = {
 		digest: "digest",
 		open: "Open run",
 		nextFailed: "Next failed run",
-		opened: (seed: number) => `Seed ${seed}. Select “Sweep” to go back to the plot.`,
+		opened: (seed: number) => `This is the run with seed ${seed}.`,
+		backToPlot: "Back to the plot",
 		runs: "Runs",
 		failed: "Failed",
 		otherResults: { undecided: "Not decided", overLimit: "Over limit", error: "Error" },

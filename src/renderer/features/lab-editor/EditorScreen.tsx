@@ -100,9 +100,9 @@ function Header({ editor }: EditorProps): ReactElement {
 	const errorCount = useEditingState(({ problems }) => problems.filter(isError).length);
 	const isUnfinished = useEditingState(({ unfinished }) => unfinished.length > 0);
 	const canRun = errorCount === 0 && !isUnfinished;
-	// A sweep takes its lab from a run.
-	const sweep = async (): Promise<void> => {
-		if (await app.editors.run({ startPaused: true })) app.openDialog({ kind: "sweep" });
+	// Measure takes its lab from a run.
+	const measure = async (): Promise<void> => {
+		if (await app.editors.run({ startPaused: true })) app.openDialog({ kind: "measure" });
 	};
 	return (
 		<TopBar back={{ label: labels.back, onClick: () => app.goHome("build") }} title={title}>
@@ -134,8 +134,8 @@ function Header({ editor }: EditorProps): ReactElement {
 				</button>
 			)}
 			{canRun && (
-				<button type="button" className="button quiet" onClick={() => void sweep()}>
-					{strings.sweep.title}…
+				<button type="button" className="button quiet" onClick={() => void measure()}>
+					{strings.measure.title}…
 				</button>
 			)}
 			<button

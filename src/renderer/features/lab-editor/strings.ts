@@ -157,7 +157,7 @@ export const editorStrings = {
 			parameter: "No parameters. Select “Parameter” beside a setting, so that each run can change it.",
 			variant: "No variants. Write one in the lab file.",
 		},
-		sweepHint: "To compare several values, select “Sweep”.",
+		sweepHint: "To compare several values, select “Measure”.",
 		addTo: { scenario: "Add command", check: "Add check", parameter: "Add parameter" },
 		remove: (name: string) => `Remove ${name}`,
 		hasErrors: "has errors",

@@ -97,7 +97,7 @@ export const teacherStrings = {
 		groupSize: "Largest group",
 		countHints: { seeds: "Each student gets one of them.", groupSize: "With 1, each student hands in alone." },
 		sameDesignTest: "Not used for designs: all get the same test.",
-		solversOff: "Turn off “Find a failure”, sweeps and the search for causes.",
+		solversOff: "Turn off “Find a failure”, “Measure” and the search for causes.",
 		searchOffHint: "If a task gives points, “Find a failure” is off in any case.",
 		solversOffHint: "Students can still use them in a second copy of Quorate.",
 		optionalStage: ({ heading, title }: { readonly heading: string; readonly title: string }) =>

@@ -83,7 +83,9 @@ export function Refusal({ reason, isBusy, onRetry }: RefusalProps): ReactElement
 	const app = useApp();
 	const otherJob = useStore(
 		app.store,
-		({ jobs }) => jobs.find(({ kind, state }) => state === "running" && ["sweep", "search", "test"].includes(kind))?.id,
+		({ jobs }) =>
+			jobs.find(({ kind, state }) => state === "running" && ["sweep", "measurement", "search", "test"].includes(kind))
+				?.id,
 	);
 	const replace = async (jobId: string): Promise<void> => {
 		await app.client.call("jobs.cancel", { jobId });

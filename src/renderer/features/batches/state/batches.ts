@@ -17,6 +17,7 @@ import { strings } from "../../../strings.ts";
 import { seekViolationAtEnd } from "../../run/state/first-violation.ts";
 import type { RunController } from "../../run/state/run-controller.ts";
 import { failureNotice } from "./failure-notice.ts";
+import { Measurements } from "./measurements.ts";
 import type { SearchForm } from "./search-form.ts";
 import type { SweepForm } from "./sweep-form.ts";
 
@@ -54,6 +55,7 @@ export class Batches {
 	});
 	/** The forms as last typed, by `draftKey`. */
 	readonly drafts = { sweep: new Map<string, SweepForm>(), search: new Map<string, SearchForm>() };
+	readonly measurements: Measurements;
 	readonly #app: AppHost;
 	readonly #reads = new LatestRequest<Watch>({ run: (watch) => this.#read(watch) });
 	#watch: Watch | null = null;
@@ -62,6 +64,7 @@ export class Batches {
 
 	constructor(app: AppHost) {
 		this.#app = app;
+		this.measurements = new Measurements(app);
 		app.client.on("job", ({ job }) => (job.kind === this.#watch?.kind ? this.#refresh() : undefined));
 	}
 
@@ -99,7 +102,18 @@ export class Batches {
 		);
 		if (opened === null) return;
 		if (rowResult(row) !== "passed") opened.panels.showEvents("checks");
-		this.#app.notify("note", strings.sweep.opened(runAt(sweep.layout.grid, index).seed), { runId: opened.id });
+		const action = { label: strings.sweep.backToPlot, perform: () => this.#app.openDialog({ kind: "sweep" }) };
+		this.#app.notify("note", strings.sweep.opened(runAt(sweep.layout.grid, index).seed), { runId: opened.id, action });
+	}
+
+	async openMeasuredRun(batch: string, count: number): Promise<void> {
+		const origin = this.#app.state.current?.state.run;
+		const opened = await this.#open((speed) => this.#app.client.call("measurements.open", { batch, count, speed }));
+		if (opened === null || origin === undefined) return;
+		const { run } = opened.state;
+		this.measurements.rememberOrigin(run, origin);
+		const action = { label: strings.sweep.backToPlot, perform: () => void this.measurements.show(run) };
+		this.#app.notify("note", strings.measure.opened, { runId: opened.id, action });
 	}
 
 	async openFailure(): Promise<void> {

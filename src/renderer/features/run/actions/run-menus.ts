@@ -36,7 +36,7 @@ export function mainMenu(app: AppController, run: RunController): MenuSections {
 	return [
 		[
 			...actionEntry(app, "showWhatIf"),
-			...actionEntry(app, "sweep", `${strings.sweep.title}…`),
+			...actionEntry(app, "measure", `${strings.measure.title}…`),
 			...actionEntry(app, "findFailure", `${strings.search.title}…`),
 			...actionEntry(app, "showBranches", labels.branches),
 		],

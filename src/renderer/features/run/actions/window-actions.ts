@@ -174,7 +174,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	showWhatIf: showSide("whatIf"),
 	changeTimeBase: (run) => run.panels.setTimeBase(nextTimeBase(run.state.timeBase)),
 	export: (_, app) => app.openDialog({ kind: "export" }),
-	sweep: (_, app) => app.openDialog({ kind: "sweep" }),
+	measure: (run, app) => void app.batches.measurements.show(run.state.run),
 	findFailure: (_, app) => app.openDialog({ kind: "search" }),
 	switchMode: (run, app) => void app.freePlay.switchTo(run.plan.freePlay === undefined ? "freePlay" : "scenario", run),
 	save: (run, app) => void app.sessionFile.save(run.state.run.session, { isSaveAs: false }),

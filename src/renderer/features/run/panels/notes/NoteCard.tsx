@@ -4,6 +4,7 @@ import type { FormEvent, MouseEvent, ReactElement } from "react";
 import { pinTimeUs } from "../../../../../application/session/note-pins.ts";
 import { branchLabel } from "../../../../../shared/projection/common-labels.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
+import { CurvePlot } from "../../../../drawing/CurvePlot.tsx";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { focusWorkplace } from "../../../../parts/focus.ts";
 import { IconButton } from "../../../../parts/IconButton.tsx";
@@ -14,6 +15,7 @@ import type { PinnedNote } from "../../state/notes/run-notes.ts";
 import { NoteField } from "./NoteField.tsx";
 import { useNoteDraft } from "./use-note-draft.ts";
 
+const curveFontPx = 11;
 const labels = strings.notes;
 const editLabels = strings.noteChanges;
 
@@ -48,6 +50,7 @@ export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 	return (
 		<article className="pinned-note" onClickCapture={ignoreRepeatedClick}>
 			<Place note={note} place={place} />
+			{note.curve !== undefined && <CurvePlot curve={note.curve} fontPx={curveFontPx} />}
 			{draft === null ? (
 				<>
 					<p className="note-text">{text}</p>
@@ -91,13 +94,13 @@ export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 	);
 }
 
-function Place({ note: { eventIndex, branch, pin }, place }: NoteCardProps): ReactElement {
+function Place({ note: { eventIndex, branch, pin, curve }, place }: NoteCardProps): ReactElement {
 	const run = useRun();
 	const branches = useRunState((state) => state.branchOrigins);
 	const isElsewhere = place === null && branch !== run.state.run.branch;
 	if (isElsewhere && pin !== undefined)
 		return <small>{`${formatAccountTime(pinTimeUs(pin, branch, branches))}, ${branchLabel(branch)}`}</small>;
-	if (place === null && eventIndex < 0) return <small>{labels.session}</small>;
+	if (place === null && eventIndex < 0) return <small>{curve?.question ?? labels.session}</small>;
 	const subject = eventIndex < 0 ? run.plan.nodes[place?.node ?? -1]?.name : labels.event(eventIndex);
 	const show = (): void => {
 		if (place !== null) {

@@ -66,7 +66,7 @@ export class RunNotes {
 	}
 
 	/** @param place by default in the displayed branch */
-	async add(place: NotePlace & { readonly branch?: number }, text: string): Promise<boolean> {
+	async add(place: NotePlace & Partial<Pick<NoteView, "branch" | "curve">>, text: string): Promise<boolean> {
 		if (!this.#checkLength(text)) return false;
 		const { client, store, attempt } = this.#dependencies;
 		const { session, branch } = store.get().run;
