@@ -181,10 +181,11 @@ export class AppController implements AppHost {
 				if (!isReturning || run.kind === "live")
 					opened.terminal.adopt(previous.terminal, { isSameSession: !isReturning });
 			}
+			if (!isReturning) opened.editor.adopt(previous.editor);
 			if (isReturning) this.#pauseIfEndless();
 			previous?.close();
 			this.noteDrafts.recover(run.session);
-			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.setSide("notes");
+			if (isReturning && this.noteDrafts.hasUnsavedNote(run.session)) opened.panels.setSide("notes");
 			this.#positionKeeper?.close();
 			this.#positionKeeper = new PositionKeeper(opened);
 			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });
@@ -215,7 +216,7 @@ export class AppController implements AppHost {
 		this.actions.clear();
 		this.beside.leave();
 		const session = this.state.current?.state.run.session;
-		if (session !== undefined && this.noteDrafts.hasUnsaved(session))
+		if (session !== undefined && this.noteDrafts.hasUnsavedNote(session))
 			this.notify("note", strings.noteChanges.draftKept(session));
 		this.#positionKeeper?.close();
 		this.#positionKeeper = null;

@@ -54,7 +54,7 @@ export class SessionFile {
 			}
 			for (const id of this.#noticeIds.splice(0)) app.messages.dismiss(id);
 			app.messages.confirmSaved(outcome);
-			if (app.noteDrafts.hasUnsaved(session))
+			if (app.noteDrafts.hasUnsavedNote(session))
 				this.#noticeIds.push(app.messages.notify("warning", labels.draftLeftOut, { advice: labels.draftAdvice }));
 			this.#refreshes.request();
 			await app.attempt(this.announceAttachments(session));

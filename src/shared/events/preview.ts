@@ -1,6 +1,7 @@
 /** One-line, length-bounded previews of plain data, for display only. Pure. */
 import { decode, type PlainValue } from "../codec.ts";
 import { withoutNoPythonMark } from "../shell/no-python-mark.ts";
+import { withoutVersion } from "../shell/replaced-version.ts";
 
 interface Style {
 	readonly depthMax: number;
@@ -17,7 +18,7 @@ export function oneLine(text: string, charsMax: number): string {
 
 /** Like `oneLine`, but with an ellipsis in place of all lines after the first. A host's `noPythonMark` is no line. */
 export function firstLine(text: string, charsMax: number): string {
-	const [first = "", ...others] = withoutNoPythonMark(text).trim().split("\n", 2);
+	const [first = "", ...others] = withoutVersion(withoutNoPythonMark(text)).trim().split("\n", 2);
 	return oneLine(others.length > 0 ? `${first} …` : first, charsMax);
 }
 

@@ -8,7 +8,8 @@ import { required } from "../../../shared/errors.ts";
 import { StoreClient } from "../../database/store-client.ts";
 import { FilesClient } from "../../files/client.ts";
 import type { FileInfo, FilesResult, TransferObserver, Whereabouts } from "../../files/contract.ts";
-import { fileUsed } from "../fact-names.ts";
+import { editorText, editorVersion, fileUsed } from "../fact-names.ts";
+import { versionOf } from "../file-version.ts";
 import { baseNameOf, markerName, noSuchFile } from "./directories.ts";
 import type { RunningLine } from "./running-line.ts";
 import type { FileEntry } from "./system.ts";
@@ -37,6 +38,8 @@ export class ClusterFiles {
 	#pending: Signal<null> | null = null;
 	#hasChangeInDoubt = false;
 	#usedPath: string | null = null;
+	/** The version that was last published of each file that the editor has opened. */
+	readonly #followed = new Map<string, string>();
 
 	constructor(ctx: NodeContext, patienceUs: number) {
 		this.#ctx = ctx;
@@ -75,6 +78,7 @@ export class ClusterFiles {
 		const observe = this.#observer(line, content.length === 0 ? "names" : "write", path);
 		const saved = yield* this.#change(line, () => this.#files.save(path, content, {}, observe()));
 		if (saved !== null && baseNameOf(path) !== markerName) this.#use(saved);
+		if (this.#followed.has(path)) this.follow(path, content);
 	}
 
 	/** In one transaction, so at most `removalsMax` files. Files that are missing now were removed by an earlier try. */
@@ -82,11 +86,23 @@ export class ClusterFiles {
 		const first = required(paths[0], "a file to remove");
 		yield* this.#change(line, () => this.#files.remove(first, ...paths.slice(1)));
 		if (paths.some((path) => path === this.#usedPath)) this.#ctx.fact(fileUsed, { file: null });
+		for (const path of paths) if (this.#followed.has(path)) this.follow(path, null);
 	}
 
 	*rename(line: RunningLine, { from, to }: { readonly from: string; readonly to: string }): Task {
 		const renamed = yield* this.#change(line, () => this.#files.rename(from, to));
 		this.#use(renamed ?? (yield* this.#require(line, () => this.#files.stat(to))));
+		if (this.#followed.has(from)) this.follow(from, null);
+		if (this.#followed.has(to)) this.follow(to, yield* this.read(line, to));
+	}
+
+	/** Publishes a file for the editor, now and after each change. @param content null if it does not exist */
+	follow(path: string, content: Uint8Array | null): void {
+		const version = versionOf(content);
+		if (this.#followed.get(path) === version) return;
+		this.#followed.set(path, version);
+		this.#ctx.fact(editorText, { path, content: content ?? new Uint8Array() });
+		this.#ctx.fact(editorVersion, { key: path, version });
 	}
 
 	#use<File extends FileInfo>(file: File): File {

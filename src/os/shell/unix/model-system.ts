@@ -5,10 +5,11 @@ import type { FactValue } from "../../../shared/fact.ts";
 import { textOfBytes } from "../../common/byte-text.ts";
 import { type Filter, type Tally, tallyText } from "../../jobs/filters.ts";
 import type { resultObserved } from "../fact-names.ts";
+import { versionOf } from "../file-version.ts";
 import { applyChange, type FileChange, type Files, withChanges } from "./file-change.ts";
 import { expectedAnswer } from "./model-programs.ts";
 import { ShellError } from "./shell-error.ts";
-import type { Download, FileEntry, Process, ProgramRun, PythonResult, System } from "./system.ts";
+import type { Download, EditedFile, FileEntry, Process, ProgramRun, PythonResult, System } from "./system.ts";
 
 export type Observation = FactValue<typeof resultObserved>;
 
@@ -56,6 +57,7 @@ export class ModelSystem implements System {
 	#requestCount = 0;
 	ownChangeCount = 0;
 	downloaded: Download | null = null;
+	editedVersion: string | undefined;
 
 	constructor(files: Files, { observations, attachment, programChanges = [] }: Hints) {
 		this.#filesBefore = files;
@@ -144,6 +146,10 @@ export class ModelSystem implements System {
 
 	attachment(): Uint8Array | null {
 		return this.#attachment;
+	}
+
+	showInEditor({ content }: EditedFile): void {
+		this.editedVersion = versionOf(content);
 	}
 
 	download(file: Download): void {

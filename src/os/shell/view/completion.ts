@@ -5,6 +5,7 @@ import { commandsOf, literalOf, type SimpleCommand } from "../../../shared/shell
 import { isRedirection, placeAtEnd, quote, unquote } from "../../../shared/text/unix-tokens.ts";
 import type { ShellCommand } from "./model.ts";
 import { rootDirectory, type TerminalLine } from "./transcript.ts";
+import { editorWords } from "./unix-words.ts";
 
 export interface CompletionContext {
 	readonly commands: readonly ShellCommand[];
@@ -54,7 +55,7 @@ function applyCommand(known: KnownPaths, { words, redirects }: SimpleCommand, di
 	const written = redirects.flatMap((redirect) => (redirect.kind === "write" ? toPath(literalOf(redirect.file)) : []));
 	for (const path of written) if (path !== "dev/null") known.add(path);
 	if (word === "mkdir") for (const path of operands) known.add(`${path}/`);
-	if (word === "touch") for (const path of operands) known.add(path);
+	if (word === "touch" || editorWords.includes(word ?? "")) for (const path of operands) known.add(path);
 	if (word === "save" || word === "open") for (const path of operands.slice(0, 1)) known.add(path);
 	if (word === "rm" || word === "rmdir")
 		for (const path of operands.flatMap((operand) => pathsUnder(known, operand))) known.delete(path);

@@ -1,6 +1,7 @@
 /** What a laptop's terminal shows: its lines in the order of their typing, with the lab's script folded. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { withoutVersion } from "../../../shared/shell/replaced-version.ts";
 import { screenText } from "../../../shared/text/screen-text.ts";
 import { instancesOf } from "../../../shared/view/plan-nodes.ts";
 import { readNames } from "../../../shared/view/values.ts";
@@ -72,7 +73,9 @@ export function readTranscript(laptop: Laptop, context: TranscriptContext): Tran
 	});
 	const shown = inScreenOrder(lines.slice(lines.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1));
 	const foreground = lines.filter(({ isResult }) => isResult !== true);
-	const typed = foreground.filter(({ isScripted, line }) => !isScripted && !controlLines.includes(line));
+	const typed = foreground.filter(
+		(each) => !each.isScripted && !controlLines.includes(each.line) && !isEditorSave(each),
+	);
 	const reader = foreground.find(isReadingInput);
 	return {
 		lines,
@@ -83,6 +86,8 @@ export function readTranscript(laptop: Laptop, context: TranscriptContext): Tran
 		recallable: typed.map(({ line }) => line).filter((line, index, all) => line !== all[index - 1]),
 	};
 }
+
+const isEditorSave = ({ line }: TerminalLine): boolean => withoutVersion(line) !== line;
 
 export const isReadingInput = ({ phase, readsInput }: TerminalLine): boolean =>
 	phase === "running" && readsInput === true;

@@ -2,6 +2,7 @@
 import { parseShell } from "../../../shared/shell/parse.ts";
 import { literalOf } from "../../../shared/shell/tree.ts";
 import { quote } from "../../../shared/text/unix-tokens.ts";
+import { editorWords } from "./unix-words.ts";
 
 /** The words of a text that is one plain command, with null for a computed word; otherwise none. */
 function wordsOfOnlyCommand(text: string): readonly (string | null)[] {
@@ -21,6 +22,16 @@ export function needsFile(line: string): boolean {
 }
 
 export const isDownloadLine = (line: string): boolean => wordsOfOnlyCommand(line)[0] === "download";
+
+export const isEditLine = (line: string): boolean => editorWords.includes(wordsOfOnlyCommand(line)[0] ?? "");
+
+/** The path is absolute, because a `cd` may still wait in the queue. */
+const pathWord = (path: string): string => quote(`/${path}`, { isWhole: true });
+
+export const editLine = (path: string): string => `edit ${pathWord(path)}`;
+
+/** Saves the editor's text, unless the file no longer has the version from which the user began. */
+export const replaceLine = (path: string, version: string): string => `save ${pathWord(path)} -r ${version}`;
 
 /**
  * The line that saves a file of the real computer under a name that the user can type. macOS stores accents apart from
@@ -47,7 +58,7 @@ const isUnfinished = (text: string): boolean => parseShell(text).kind === "unfin
 
 /** The shell runs these only as the one command of a request. */
 const standsAlone = (line: string): boolean =>
-	/^[ \t]*(save|download|clear)\b/.test(line) && wordsOfOnlyCommand(line).length > 0;
+	/^[ \t]*(save|download|clear|edit|nano|vi)(\s|$)/.test(line) && wordsOfOnlyCommand(line).length > 0;
 
 /** For each, the text before it is parsed once more. */
 const loneLinesMax = 50;

@@ -4,6 +4,7 @@ import { RunContext, useApp } from "../../parts/context.ts";
 import { focusPanel, isFocusLost, refocusStageAfterClick } from "../../parts/focus.ts";
 import { NoteLine, NoticeRows } from "../../parts/Notices.tsx";
 import { useStore } from "../../state/store.ts";
+import { OpenFiles } from "./editor/OpenFiles.tsx";
 import { ComparisonStage } from "./frame/ComparisonStage.tsx";
 import { RunHeader } from "./frame/RunHeader.tsx";
 import { SidePanel } from "./frame/SidePanel.tsx";
@@ -40,6 +41,7 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 				onClick={refocusStageAfterClick}
 			>
 				<RunHeader />
+				<OpenFiles />
 				{comparison === null && <StatusLine />}
 				<main className="stage" tabIndex={-1}>
 					{comparison === null ? (

@@ -40,9 +40,17 @@ export async function attachFile(run: AttachingRun, offered: OfferedFile): Promi
 	const { name } = offered.file;
 	// The file may have been moved or changed since it was picked.
 	const content = await offered.file.arrayBuffer().catch(() => null);
-	if (content === null) return labels.unreadable(name);
+	return content === null ? labels.unreadable(name) : attachContent(run, { name, content: new Uint8Array(content) });
+}
+
+/** Like `attachFile`, for bytes that the window has. */
+export async function attachContent(
+	run: AttachingRun,
+	{ name, content }: { readonly name: string; readonly content: Uint8Array },
+): Promise<AttachedFile | string> {
+	if (content.length > attachmentBytesMax) return labels.tooLarge({ name, bytes: content.length }, attachmentBytesMax);
 	try {
-		const { id } = await run.client.call("runs.attach", { runId: run.id, data: toBase64(new Uint8Array(content)) });
+		const { id } = await run.client.call("runs.attach", { runId: run.id, data: toBase64(content) });
 		return { name, id };
 	} catch (error) {
 		if (error instanceof QuorateError && error.code === "usage") return `${labels.notAdded(name)} ${error.message}.`;

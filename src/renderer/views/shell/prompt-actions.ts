@@ -1,7 +1,15 @@
 /** What Enter, the control keys and added files do in a terminal. Text that was not sent stays at the prompt. */
 import { endOfInputLine, interruptLine } from "../../../os/shell/fact-names.ts";
+import type { SourcePlace } from "../../../os/shell/view/traceback.ts";
 import { basicLineCharsMax } from "../../../os/shell/view/transcript.ts";
-import { isDownloadLine, planSubmission, type Submission, saveLine } from "../../../os/shell/view/unix-lines.ts";
+import {
+	editLine,
+	isDownloadLine,
+	isEditLine,
+	planSubmission,
+	type Submission,
+	saveLine,
+} from "../../../os/shell/view/unix-lines.ts";
 import { askLine } from "../../../shared/command/command-grammar.ts";
 import { noPythonMark } from "../../../shared/shell/no-python-mark.ts";
 import { shellTextLengthMax } from "../../../shared/shell/parse.ts";
@@ -21,10 +29,11 @@ import type { LaptopTerminal } from "./use-transcript.ts";
 export type SendCommands = (commands: readonly string[]) => Promise<string | null>;
 
 export interface PromptTarget extends LaptopTerminal {
-	readonly run: AttachingRun & Pick<RunController, "state">;
+	readonly run: AttachingRun & Pick<RunController, "state" | "editor">;
 	readonly input: Store<TerminalInput>;
 	readonly send: SendCommands;
 	readonly hasPython: boolean;
+	readonly hasEditor: boolean;
 	/** Why this terminal never takes the user's files. */
 	readonly fileRefusal: string | undefined;
 	/** Opens the dialog for one file. If the user cancels, nothing is called. */
@@ -46,6 +55,8 @@ function findProblem(target: PromptTarget, { lines, saveIndex }: Submission): st
 	const charsMax = target.laptop.isUnix ? shellTextLengthMax : basicLineCharsMax;
 	if (lines.some((line) => requestOf(target, line).length > charsMax)) return labels.tooLong(charsMax);
 	if (lacksPython(target) && lines.some((line) => pythonUseOf(line) === "certain")) return labels.noPython;
+	const isForShell = target.laptop.isUnix && target.transcript.inputPrompt === null;
+	if (isForShell && !target.hasEditor && lines.some(isEditLine)) return target.fileRefusal ?? fileStrings.noEditor;
 	return saveIndex === null ? "" : findFileProblem(target);
 }
 
@@ -103,8 +114,28 @@ async function sendDraft(target: PromptTarget, { draft, submission, attachmentId
 		return input.set({ draft: joinLines([...lines, typedText(input.get())]), unfinished: "", problem: rejection });
 	if (!laptop.isUnix || transcript.inputPrompt !== null) return;
 	// Only now, because a line that starts a branch ends the waiting for those of the run that it replaces.
-	const downloads = lines.filter(isDownloadLine).map((line) => ({ laptop: laptop.node, line, afterUs }));
-	if (downloads.length > 0) input.set({ awaitedDownloads: [...input.get().awaitedDownloads, ...downloads] });
+	const awaited = lines
+		.filter((line) => isDownloadLine(line) || isEditLine(line))
+		.map((line) => ({ laptop: laptop.node, line, afterUs }));
+	if (awaited.length > 0) input.set({ awaitedLines: [...input.get().awaitedLines, ...awaited] });
+	// A program can import or read any of them.
+	const { unsavedPaths } = run.editor;
+	if (unsavedPaths.length > 0 && lines.some((line) => pythonUseOf(line) !== "none"))
+		input.set({ problem: fileStrings.unsaved(unsavedPaths) });
+}
+
+/** A click on a traceback's line. It needs a command only if the editor does not have the file. */
+export async function openPlace(target: PromptTarget, { path, line: cursorLine }: SourcePlace): Promise<void> {
+	const { run, laptop, transcript, input, send } = target;
+	if (typeof run.editor.find(path)?.state.shown === "object")
+		return run.editor.open({ laptop: laptop.node, path, cursorLine });
+	// A program would take the command for its input.
+	const problem = transcript.isBusy ? fileStrings.editLater(path) : findFileProblem(target);
+	input.set({ problem });
+	if (problem !== "") return;
+	const awaited = { laptop: laptop.node, line: editLine(path), afterUs: shownUs(run.state), cursorLine };
+	const rejection = await send([askLine(laptop.name, awaited.line)]);
+	input.set(rejection === null ? { awaitedLines: [...input.get().awaitedLines, awaited] } : { problem: rejection });
 }
 
 /** Opens the file dialog, so it must be called synchronously in a click or a key press. */

@@ -1,5 +1,6 @@
 /** UI strings for the terminal, and for the view of one command's work. */
 import { pluralise } from "../../../shared/plural.ts";
+import { abbreviateList } from "../../../shared/text/nearest.ts";
 import { formatThousands } from "../../../shared/units.ts";
 
 export const terminalStrings = {
@@ -60,6 +61,12 @@ export const fileStrings = {
 	moreNotAdded: (count: number) => `${pluralise(count, "other file")} could not be added either.`,
 	tooMany: (filesMax: number) => `You can add at most ${filesMax} files at once.`,
 	notInLesson: "You cannot add your own files in a lesson. Choose “Explore with all tools” first.",
+	noEditor: "You cannot use the editor in a comparison. Close the comparison first.",
+	openPlace: "Show this line in the editor",
+	openOrigin: ({ path, line }: { readonly path: string; readonly line: number }) => `Show line ${line} of ${path}`,
+	editLater: (path: string) => `To open ${path}, wait until the command has ended, or stop it with Ctrl+C.`,
+	unsaved: (paths: readonly string[]) =>
+		`Your changes to ${abbreviateList(paths, 3)} are not saved, so the program runs without them.`,
 	missingDownload: "This session does not have the contents of that file.",
 } as const;
 

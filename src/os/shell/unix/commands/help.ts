@@ -13,7 +13,7 @@ const listCommands = "type help to list the commands";
 const usePython = "write a Python program for this, and type python FILE";
 /** Commands of other systems. They are no typing mistakes, even if they are close to one of ours. */
 const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
-	["nano vi vim emacs edit", "there is no editor; drop a file on the terminal, or use echo TEXT > FILE"],
+	["vim emacs pico code gedit notepad", "type edit FILE"],
 	["less more", "use cat, head or tail"],
 	["sed awk gawk expr let bc", usePython],
 	["test [ [[", "for conditions, use && and ||, or write a Python program"],
@@ -80,6 +80,7 @@ function overviewOf(groups: readonly CommandGroup[]): string {
 		"n=3; seq $n         uses a variable",
 		"time primes 50000   measures the time",
 		"primes 1000000 &    runs in the background",
+		"edit count.py       opens the editor",
 		"python count.py     runs your own program",
 		"man ls              explains a command",
 		"Ctrl+C              stops a command",

@@ -130,7 +130,7 @@ describe("a refused command changes nothing", () => {
 		["download docs", "download: docs: Is a directory"],
 		["download notes.txt | wc", "download: this command must be typed alone on its line"],
 		["save a", "save: a: no file came with this line; drop it on the terminal, or use quorate run --attach"],
-		["nano f", "nano: command not found; there is no editor; drop a file on the terminal, or use echo TEXT > FILE"],
+		["emacs f", "emacs: command not found; type edit FILE"],
 		["sudo rm notes.txt", "sudo: command not found; you can run every command without it"],
 	])("%s", (line, message) => {
 		expect(terminalWithFiles().refusal(line)).toBe(message);
@@ -244,7 +244,7 @@ describe("the manual", () => {
 		expect(terminal.output(`${word} --help`)).toBe(word === "echo" ? "--help" : page);
 		// The only report that an example needs is the number of its process.
 		const reports = example?.endsWith("&") ? { reports: ["1"] } : {};
-		expect(() => terminal.output(example ?? "", { attachment: new Uint8Array(1), ...reports })).not.toThrow();
+		expect(() => terminal.output(example ?? "", { attachment: Uint8Array.of(65), ...reports })).not.toThrow();
 	});
 });
 

@@ -4,6 +4,7 @@ import { palettes } from "../../../../drawing/palette.ts";
 import type { Surface } from "../../../../drawing/surface.ts";
 import { splitGraphemes } from "../../../../drawing/text/fit.ts";
 import { hasFailed, outputOf, rootDirectory, type TerminalLine } from "../../../../os/shell/view/transcript.ts";
+import { withoutVersion } from "../../../../shared/shell/replaced-version.ts";
 import { typedExcerpt } from "../../../../shared/text/screen-text.ts";
 import { formatLineDuration, formatRunningTime } from "../../../../shared/time-text.ts";
 import { terminalStrings as labels } from "../../../views/shell/strings.ts";
@@ -78,7 +79,9 @@ function terminalRows(
 	};
 	const rowsOf = (line: TerminalLine): readonly Row[] => {
 		return [
-			...(line.isResult === true ? [] : typed(signOf(line.typedIn), typedExcerpt(line.line), asideOf(line, atUs))),
+			...(line.isResult === true
+				? []
+				: typed(signOf(line.typedIn), typedExcerpt(withoutVersion(line.line)), asideOf(line, atUs))),
 			...plain(outputOf(line), hasFailed(line) && line.status === undefined ? palette.bad : palette.soft),
 			...plain(hasFailed(line) && line.status !== undefined ? labels.exitStatus(line.status) : "", palette.bad),
 			...plain(line.phase === "lost" ? labels.lost(laptop) : "", palette.bad),

@@ -89,6 +89,7 @@ function OpenTerminal({ isFolded }: { readonly isFolded: boolean }): ReactElemen
 				send={(lines) => run.commands.enter(lines)}
 				onActiveChange={(active) => terminal.setActive(active)}
 				onExplain={explain}
+				hasEditor
 			>
 				<IconButton icon={ChevronDown} label={strings.explore.closeTerminal} hasTooltip onClick={close} />
 			</Terminal>

@@ -8,7 +8,8 @@ import { focusStage, isFocusLost } from "../../../parts/focus.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { strings } from "../../../strings.ts";
 import { TabRowEnd } from "../actions/TabRowMenu.tsx";
-import { type ClosableTab, isClosable, type RunTab } from "../state/run-state.ts";
+import { FileTabName } from "../editor/FileTabName.tsx";
+import { type ClosableTab, isClosable, isFileTab, pathOfTab, type RunTab } from "../state/run-state.ts";
 import { tabsOf } from "./tabs.ts";
 import { useOpenerFocus } from "./use-opener-focus.ts";
 
@@ -48,7 +49,7 @@ export function TabRow({ controls, children }: TabRowProps): ReactElement {
 							className={isClosable(each) ? "tab is-closable" : "tab"}
 							style={{ anchorName: anchorOf(index) }}
 						>
-							{labels.names[each]}
+							{isFileTab(each) ? <FileTabName path={pathOfTab(each)} /> : labels.names[each]}
 						</Tabs.Trigger>
 					))}
 				</Tabs.List>
@@ -68,15 +69,15 @@ export function TabRow({ controls, children }: TabRowProps): ReactElement {
 
 /** A tab list may contain only tabs, so the button follows the list, and the style sheet moves it onto its tab. */
 function CloseTab({ tab, anchor }: { readonly tab: ClosableTab; readonly anchor: string }): ReactElement {
-	const { panels } = useRun();
+	const { panels, editor } = useRun();
 	useOpenerFocus();
 	return (
 		<IconButton
 			icon={X}
-			label={labels.close(labels.names[tab])}
+			label={labels.close(isFileTab(tab) ? pathOfTab(tab) : labels.names[tab])}
 			className="button quiet icon tab-close"
 			style={{ positionAnchor: anchor }}
-			onClick={() => panels.closeTab(tab)}
+			onClick={() => (isFileTab(tab) ? editor.close(pathOfTab(tab)) : panels.closeTab(tab))}
 		/>
 	);
 }

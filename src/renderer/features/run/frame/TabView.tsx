@@ -5,7 +5,7 @@ import { Terminal } from "../../../views/shell/Terminal.tsx";
 import { EventsTab } from "../panels/events/EventsTab.tsx";
 import { ServicesTab } from "../panels/ServicesTab.tsx";
 import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
-import type { RunTab } from "../state/run-state.ts";
+import { type FileTab, isFileTab, pathOfTab, type RunTab } from "../state/run-state.ts";
 import { Timeline } from "../timeline/Timeline.tsx";
 import { Announcement } from "../tools/ToolBar.tsx";
 import { Topology } from "../topology/Topology.tsx";
@@ -16,8 +16,9 @@ import { useKeptDraft } from "./use-kept-draft.ts";
 const Branches = lazy(async () => ({ default: (await import("../panels/Branches.tsx")).Branches }));
 const Charts = lazy(async () => ({ default: (await import("../panels/charts/Charts.tsx")).Charts }));
 const Changes = lazy(async () => ({ default: (await import("../panels/comparison/Changes.tsx")).Changes }));
+const FileView = lazy(async () => ({ default: (await import("../editor/FileView.tsx")).FileView }));
 
-const views: { readonly [tab in RunTab]: ComponentType } = {
+const views: { readonly [tab in Exclude<RunTab, FileTab>]: ComponentType } = {
 	cluster: Cluster,
 	timeline: Timeline,
 	charts: Charts,
@@ -29,12 +30,13 @@ const views: { readonly [tab in RunTab]: ComponentType } = {
 };
 
 export function TabView({ tab }: { readonly tab: RunTab }): ReactElement {
-	const View = views[tab];
+	const View = isFileTab(tab) ? null : views[tab];
 	// The drawing announces the user's commands itself.
 	const isDrawing = useRunState(({ isTableShown }) => tab === "cluster" && !isTableShown);
 	return (
 		<>
-			<View />
+			{View !== null && <View />}
+			{isFileTab(tab) && <FileView path={pathOfTab(tab)} />}
 			{!isDrawing && <Announcement />}
 		</>
 	);

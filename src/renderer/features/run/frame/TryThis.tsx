@@ -10,6 +10,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { performLabAction } from "../actions/free-play-actions.ts";
 import { resolveLabAction } from "../actions/lab-actions.ts";
+import { ExampleButtons } from "../editor/ExampleButtons.tsx";
 import { LabLinks } from "../panels/LabLinks.tsx";
 import { countUserFaults, experimentAfter } from "../state/experiments.ts";
 import { accountFeedOf } from "../state/feeds/turning-point-feed.ts";
@@ -28,6 +29,7 @@ export function TryThis({ freePlay }: { readonly freePlay: FreePlayPlan }): Reac
 				{freePlay.actions.map((action) => (
 					<ActionButton key={action.title} action={action} />
 				))}
+				<ExampleButtons />
 				<LabLinks />
 			</div>
 		</section>

@@ -17,7 +17,8 @@ const isInTerminal = (target: EventTarget | null): boolean =>
 	target instanceof Element && target.closest(".side-terminal") !== null;
 
 function isTypingElsewhere(): boolean {
-	const focused = document.activeElement;
+	// CodeMirror is in a shadow root.
+	const focused = document.activeElement?.shadowRoot?.activeElement ?? document.activeElement;
 	return hasPopup() || isTextField(focused) || focused instanceof HTMLSelectElement || isInHelp(focused);
 }
 

@@ -54,8 +54,17 @@ export type Selection =
 /** Only a comparison has `terminal` and `differences`. */
 const fixedTabs = ["cluster", "timeline", "charts", "events", "services", "terminal", "differences"] as const;
 
+const filePrefix = "file:";
+
+/** The editor of a file on the one computer. The path is encoded, because a tab's name becomes part of an element's id. */
+export type FileTab = `${typeof filePrefix}${string}`;
+
+export const tabOfFile = (path: string): FileTab => `${filePrefix}${encodeURIComponent(path)}`;
+export const isFileTab = (tab: RunTab): tab is FileTab => tab.startsWith(filePrefix);
+export const pathOfTab = (tab: FileTab): string => decodeURIComponent(tab.slice(filePrefix.length));
+
 /** Joins the tab row when it is shown, and stays until the user closes it. */
-export type ClosableTab = "branches";
+export type ClosableTab = "branches" | FileTab;
 
 /** The view that fills the main area. */
 export type RunTab = (typeof fixedTabs)[number] | ClosableTab;

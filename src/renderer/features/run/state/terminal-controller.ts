@@ -1,5 +1,5 @@
 /** The state of the run screen's terminal that outlasts a run: whether it is open, its focus and its input. No rendering. */
-import type { AwaitedDownload } from "../../../../os/shell/view/awaited-downloads.ts";
+import type { AwaitedLine } from "../../../../os/shell/view/awaited-lines.ts";
 import { type Laptop, unixLaptopsOf } from "../../../../os/shell/view/model.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { nodesWith } from "../../../../shared/view/plan-nodes.ts";
@@ -21,8 +21,8 @@ export interface TerminalInput {
 	readonly recall: { readonly lines: readonly string[]; readonly index: number } | null;
 	/** The laptop that the user has selected; null for the first. */
 	readonly laptop: number | null;
-	/** The `download` lines that the user has typed into the shown run, until they are answered. */
-	readonly awaitedDownloads: readonly AwaitedDownload[];
+	/** The `download` and `edit` lines that the user has typed into the shown run, until they are answered. */
+	readonly awaitedLines: readonly AwaitedLine[];
 }
 
 const emptyInput: TerminalInput = {
@@ -33,7 +33,7 @@ const emptyInput: TerminalInput = {
 	unsent: [],
 	recall: null,
 	laptop: null,
-	awaitedDownloads: [],
+	awaitedLines: [],
 };
 
 interface TerminalState {
@@ -72,7 +72,7 @@ export class TerminalController {
 		if (!this.isAvailable || !previous.isAvailable) return;
 		this.store = previous.store;
 		this.input = previous.input;
-		this.input.set({ awaitedDownloads: [] });
+		this.input.set({ awaitedLines: [] });
 		if (isSameSession) this.shownLaptops = previous.shownLaptops;
 	}
 
@@ -103,7 +103,7 @@ export class TerminalController {
 
 	close(): void {
 		this.store.set({ isOpen: false, isActive: false });
-		this.input.set({ awaitedDownloads: [] });
+		this.input.set({ awaitedLines: [] });
 	}
 
 	setActive(isActive: boolean): void {

@@ -1,7 +1,9 @@
 /** UI strings for the frame of the run screen: top bar and side column. */
+import { fileEditorStrings } from "./file-editor.ts";
 import { freePlayStrings } from "./free-play.ts";
 
 export const exploreStrings = {
+	fileEditor: fileEditorStrings,
 	freePlay: freePlayStrings,
 	explore: {
 		menu: "Menu",

@@ -7,6 +7,7 @@ import {
 	type ClosableTab,
 	type EventsView,
 	isClosable,
+	isFileTab,
 	type RunState,
 	type RunTab,
 	type SideView,
@@ -72,6 +73,7 @@ export class PanelController {
 			this.#store.set({ tab, openTabs, isTableShown, eventsView, lessonExperiment, isExperimentDismissed });
 		this.#store.set({ serviceView, timeBase, isEveryEventChosen });
 		const { run } = this.#store.get();
+		if (run.session !== previous.run.session) for (const each of openTabs.filter(isFileTab)) this.closeTab(each);
 		// A saved session may belong to another student.
 		if (run.kind === "live" || run.session === previous.run.session) this.setReportAuthor(previous.handedInBy);
 		// The selection and the story stay behind with their run.

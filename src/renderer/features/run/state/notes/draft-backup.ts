@@ -1,5 +1,5 @@
 /**
- * Copies unfinished notes to local storage, which outlasts a killed application. All windows share that storage, so each
+ * Copies unfinished notes and files to local storage, which outlasts a killed application. All windows share that storage, so each
  * session has its own entry, and a window touches only the entries of its own drafts. No rendering.
  */
 import { z } from "zod";
@@ -8,6 +8,8 @@ const draftSchema = z.object({
 	session: z.string(),
 	subject: z.object({ wallMs: z.number(), eventIndex: z.number(), text: z.string() }).nullable(),
 	text: z.string(),
+	/** Set if the text is no note, but a file in the one computer's editor. The user began with this version of it. */
+	file: z.object({ laptop: z.number(), path: z.string(), version: z.string() }).optional(),
 	/** The learner who has typed it, unless they have no name. */
 	owner: z.string().optional(),
 });

@@ -1,6 +1,6 @@
 /**
- * Keeps unfinished notes and edits of notes by session, so that they survive a change of branch and leaving the run.
- * They count as unsaved work until they are saved or discarded. No rendering.
+ * Keeps unfinished notes, and edits of notes and files, by session, so that they survive a change of branch and leaving
+ * the run. They count as unsaved work until they are saved or discarded. No rendering.
  */
 import { readStored, writeStored } from "../../../../state/session-storage.ts";
 import { Store } from "../../../../state/store.ts";
@@ -11,13 +11,18 @@ import type { Draft, draftBackup } from "./draft-backup.ts";
 /** The note that is being edited; null for a new one. */
 export type DraftSubject = Draft["subject"];
 
+export type FileDraft = Draft & { readonly file: NonNullable<Draft["file"]> };
+
 export const noteDraftsKey = "quorate.noteDrafts";
 
 /** Not by id, which changes when the note of a live run reaches the file. */
 const isSameSubject = (a: DraftSubject, b: DraftSubject): boolean =>
 	a?.wallMs === b?.wallMs && a?.eventIndex === b?.eventIndex;
 
-const isUnsaved = ({ subject, text }: Draft): boolean => text.trim() !== "" && text !== subject?.text;
+const isUnsaved = ({ subject, text, file }: Draft): boolean =>
+	file !== undefined || (text.trim() !== "" && text !== subject?.text);
+
+const isNote = ({ file }: Draft): boolean => file === undefined;
 
 export class NoteDrafts implements UnsavedInput {
 	readonly store = new Store<{ readonly drafts: readonly Draft[] }>({ drafts: [] });
@@ -46,10 +51,10 @@ export class NoteDrafts implements UnsavedInput {
 		for (const { session } of drafts) this.backup?.write(session, hidden.get(session) ?? []);
 	}
 
-	/** The learner's unsaved drafts, including those that a killed application has left. */
+	/** The learner's unsaved notes, including those that a killed application has left. */
 	listOwned(owner: string): readonly Draft[] {
 		this.#recoverOwned(owner);
-		return this.store.get().drafts.filter((draft) => draft.owner === owner && isUnsaved(draft));
+		return this.store.get().drafts.filter((draft) => draft.owner === owner && isNote(draft) && isUnsaved(draft));
 	}
 
 	discardOwned(owner: string): void {
@@ -69,10 +74,28 @@ export class NoteDrafts implements UnsavedInput {
 
 	/** @param text null discards the draft */
 	set(session: string, subject: DraftSubject, text: string | null): void {
-		const replaced = this.#find(session, subject);
-		const others = this.store.get().drafts.filter((draft) => draft !== replaced);
+		this.#replace(this.#find(session, subject), text === null ? null : { session, subject, text });
+	}
+
+	listFiles(session: string): readonly FileDraft[] {
+		return this.store
+			.get()
+			.drafts.filter(
+				(draft): draft is FileDraft => draft.session === session && !isNote(draft) && this.#isVisible(draft),
+			);
+	}
+
+	/** @param draft null discards the draft */
+	setFile(session: string, path: string, draft: Pick<FileDraft, "text" | "file"> | null): void {
+		const replaced = this.listFiles(session).find(({ file }) => file.path === path);
+		if (replaced?.text === draft?.text && replaced?.file.version === draft?.file.version) return;
+		this.#replace(replaced, draft && { ...draft, session, subject: null });
+	}
+
+	#replace(replaced: Draft | undefined, draft: Draft | null): void {
+		const others = this.store.get().drafts.filter((other) => other !== replaced);
 		const owner = this.owner === null ? {} : { owner: this.owner };
-		this.#publish(text === null ? others : [...others, { session, subject, text, ...owner }]);
+		this.#publish(draft === null ? others : [...others, { ...draft, ...owner }]);
 	}
 
 	/** Follows a renamed session. @param newName null if the session was deleted */
@@ -86,15 +109,23 @@ export class NoteDrafts implements UnsavedInput {
 	}
 
 	hasUnsaved(session: string): boolean {
+		return this.#unsavedOf(session).length > 0;
+	}
+
+	hasUnsavedNote(session: string): boolean {
+		return this.#unsavedOf(session).some(isNote);
+	}
+
+	#unsavedOf(session: string): readonly Draft[] {
 		const drafts = [...this.store.get().drafts, ...(this.backup?.read(session) ?? [])];
-		return drafts.some((draft) => draft.session === session && this.#isVisible(draft) && isUnsaved(draft));
+		return drafts.filter((draft) => draft.session === session && this.#isVisible(draft) && isUnsaved(draft));
 	}
 
 	listUnsaved(): readonly UnsavedItem[] {
 		return this.store
 			.get()
 			.drafts.filter((draft) => this.#isVisible(draft) && isUnsaved(draft))
-			.map(({ session, text }) => ({ place: session, name: strings.unsavedWork.note, text }));
+			.map(({ session, text, file }) => ({ place: session, name: file?.path ?? strings.unsavedWork.note, text }));
 	}
 
 	#recoverOwned(owner: string): void {
@@ -105,7 +136,8 @@ export class NoteDrafts implements UnsavedInput {
 	#find(session: string, subject: DraftSubject): Draft | undefined {
 		const { drafts } = this.store.get();
 		return drafts.findLast(
-			(draft) => draft.session === session && isSameSubject(draft.subject, subject) && this.#isVisible(draft),
+			(draft) =>
+				draft.session === session && isNote(draft) && isSameSubject(draft.subject, subject) && this.#isVisible(draft),
 		);
 	}
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { matchAnswers } from "./awaited-downloads.ts";
+import { matchAnswers } from "./awaited-lines.ts";
 
 const line = "download a";
 const typed = { laptop: 0, line, afterUs: 10 };
@@ -12,16 +12,16 @@ test("an earlier, running, scripted or different line is not the answer", () => 
 		{ ...answerAt(12), isScripted: true },
 		{ ...answerAt(13), line: "download b" },
 	];
-	expect(matchAnswers([typed], { laptop: 0, lines })).toEqual({ answered: [], remaining: [typed] });
-	expect(matchAnswers([typed], { laptop: 1, lines: [answerAt(11)] }).answered).toEqual([]);
+	expect(matchAnswers([typed], { laptop: 0, lines })).toEqual({ answered: new Map(), remaining: [typed] });
+	expect(matchAnswers([typed], { laptop: 1, lines: [answerAt(11)] }).answered.size).toBe(0);
 });
 
 test("a line that was typed twice gets two answers, one after the other", () => {
 	const first = matchAnswers([typed, typed], { laptop: 0, lines: [answerAt(20)] });
-	expect(first.answered).toEqual([answerAt(20)]);
-	expect(matchAnswers(first.remaining, { laptop: 0, lines: [answerAt(20)] }).answered).toEqual([]);
+	expect([...first.answered.keys()]).toEqual([answerAt(20)]);
+	expect(matchAnswers(first.remaining, { laptop: 0, lines: [answerAt(20)] }).answered.size).toBe(0);
 	expect(matchAnswers(first.remaining, { laptop: 0, lines: [answerAt(20), answerAt(30)] })).toEqual({
-		answered: [answerAt(30)],
+		answered: new Map([[answerAt(30), first.remaining[0]]]),
 		remaining: [],
 	});
 });

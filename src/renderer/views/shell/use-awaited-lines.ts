@@ -1,6 +1,6 @@
-/** Hook that offers the file of a `download` line as soon as it is answered, if the user has just typed that line. */
+/** Hook that offers the file of `download`, or opens that of `edit`, if the user has just typed the line. */
 import { useEffect } from "react";
-import { matchAnswers } from "../../../os/shell/view/awaited-downloads.ts";
+import { matchAnswers } from "../../../os/shell/view/awaited-lines.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import type { TerminalInput } from "../../features/run/state/terminal-controller.ts";
 import { useApp } from "../../parts/context.ts";
@@ -8,20 +8,23 @@ import { type Store, useStore } from "../../state/store.ts";
 import { downloadFile } from "./download-file.ts";
 import type { LaptopTerminal } from "./use-transcript.ts";
 
-export function useTypedDownloads(run: RunController, input: Store<TerminalInput>, terminal: LaptopTerminal): void {
+export function useAwaitedLines(run: RunController, input: Store<TerminalInput>, terminal: LaptopTerminal): void {
 	const app = useApp();
-	const awaited = useStore(input, (state) => state.awaitedDownloads);
+	const awaited = useStore(input, (state) => state.awaitedLines);
 	const { node: laptop } = terminal.laptop;
 	const { lines } = terminal.transcript;
 	useEffect(() => {
-		if (awaited !== input.get().awaitedDownloads) return;
+		if (awaited !== input.get().awaitedLines) return;
 		const { answered, remaining } = matchAnswers(awaited, { laptop, lines });
-		if (answered.length === 0) return;
-		input.set({ awaitedDownloads: remaining });
+		if (answered.size === 0) return;
+		input.set({ awaitedLines: remaining });
 		// The user has rewound meanwhile, so this is a replay.
 		if (run.state.cursorUs !== null) return;
+		for (const [{ editor }, typed] of answered)
+			if (editor !== undefined) run.editor.open({ ...typed, path: editor.path });
 		const offerInTurn = async (): Promise<void> => {
-			for (const line of answered) if (line.download !== undefined) await downloadFile(app, run, { laptop, line });
+			for (const line of answered.keys())
+				if (line.download !== undefined) await downloadFile(app, run, { laptop, line });
 		};
 		void offerInTurn();
 	}, [app, run, input, awaited, laptop, lines]);
