@@ -6,11 +6,20 @@ import { whom } from "../../shared/narration/decision.ts";
 import type { DecisionNarrator } from "../../shared/narration/decision-narrator.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { who } from "../../shared/narration/turning-point.ts";
-import { gaveUp, ownership, periodicCall, retry, tick, timeout, toldAs } from "../common/decisions.ts";
+import { gaveUp, ownership, periodicCall, retry, singleCall, tick, timeout, toldAs } from "../common/decisions.ts";
 import { pollTimer } from "./client.ts";
 import { statusMessage } from "./contract.ts";
-import { answerReceived, blockProcessed, coreUsed, effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
+import {
+	answerReceived,
+	blockProcessed,
+	coreUsed,
+	effectApplied,
+	jobRecorded,
+	jobTakenOver,
+	partShuffled,
+} from "./fact-names.ts";
 import { processTimer, syncMessage } from "./python/protocol.ts";
+import { fetchMessage, locateMessage, relayMessage } from "./python/shuffle-protocol.ts";
 import { retryTimer } from "./runner.ts";
 import { beatTimer } from "./worker-basics.ts";
 
@@ -33,6 +42,9 @@ export const jobsDecisions: DecisionNarrator<keyof typeof sentences> = {
 			},
 		},
 		[syncMessage]: periodicCall("serve a process"),
+		[locateMessage]: periodicCall("say where the mappers' output is"),
+		[fetchMessage]: singleCall("send its mappers' output"),
+		[relayMessage]: singleCall("pass on the mappers' output"),
 	},
 	timers: {
 		[processTimer]: tick,
@@ -40,7 +52,7 @@ export const jobsDecisions: DecisionNarrator<keyof typeof sentences> = {
 		[retryTimer]: retry(`${who} could not go on with a job, and tried again after a pause`),
 		[pollTimer]: tick,
 	},
-	routineFacts: [answerReceived, blockProcessed, coreUsed, effectApplied],
+	routineFacts: [answerReceived, blockProcessed, coreUsed, effectApplied, partShuffled],
 	sentences,
 	start(run) {
 		const jobs = new RecentMap<string, FactValue<typeof jobRecorded>>();
