@@ -43,7 +43,7 @@ export const jobsDecisions: DecisionNarrator<keyof typeof sentences> = {
 		},
 		[syncMessage]: periodicCall("serve a process"),
 		[locateMessage]: periodicCall("say where the mappers' output is"),
-		[fetchMessage]: singleCall("send its mappers' output"),
+		[fetchMessage]: singleCall("send the mappers' output"),
 		[relayMessage]: singleCall("pass on the mappers' output"),
 	},
 	timers: {

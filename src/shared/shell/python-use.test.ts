@@ -7,6 +7,7 @@ test.each([
 	"python3 a.py &",
 	"cat a|docs/b.py|wc",
 	"~/a.py",
+	"mapreduce m.py r.py a.txt | head",
 	`py"th"o\\n a.py > b`,
 	"sh a.sh; time python a.py",
 	"for i in 1 2; do echo $(./a.py); done",

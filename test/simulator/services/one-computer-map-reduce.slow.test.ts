@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { blockProcessed, coreUsed, jobRecorded, partShuffled } from "../../../src/os/jobs/fact-names.ts";
 import { mapOutputsLost, mapReduceAdvanced } from "../../../src/os/shell/fact-names.ts";
+import { noPythonMark } from "../../../src/shared/shell/no-python-mark.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { wordCount } from "../../support/services/map-reduce-cases.ts";
 import { OneComputer, oneComputerPlan, secondUs } from "../../support/services/one-computer.ts";
@@ -77,6 +78,21 @@ print("once", file=open("log", "a"))
 			"mkdir d; cd d; echo -n the > stop; mapreduce ../m.py /copy.py stop > out; cat out log",
 		);
 		expect(answer).toBe("mapped/d/stop tools the ['../m.py']\nonce");
+		expect(computer.problems).toEqual([]);
+	});
+
+	test("a host without Python refuses it, also in a script", () => {
+		const computer = prepare({ "count.sh": count });
+		computer.send(`sh count.sh${noPythonMark}`);
+		computer.wait(1);
+		expect(finish(computer)).toMatch(/^mapreduce: this page cannot run Python programs/);
+	});
+
+	test("more than 400 blocks are refused", () => {
+		const computer = prepare();
+		expect(computer.type(count + " book.txt".repeat(80))).toBe(
+			"mapreduce: the files have more than 400 blocks together",
+		);
 		expect(computer.problems).toEqual([]);
 	});
 

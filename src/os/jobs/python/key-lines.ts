@@ -5,6 +5,7 @@ import { joinBytes } from "../../common/utf8.ts";
 export const lineFeed = 10;
 const tab = 9;
 const carriageReturn = 13;
+const linesPerRun = 32_768;
 
 /** Adds a missing line end. */
 export function withLineEnd(text: Uint8Array): Uint8Array {
@@ -40,8 +41,11 @@ export function partitionLines(output: Uint8Array, partCount: number): readonly 
 	return Array.from({ length: partCount }, (_, part) => joinLines(text, groups.get(part) ?? []));
 }
 
-/** By key and then by value, so that the result does not depend on the order of arrival. The text ends with a line end. */
-export function sortLines(text: Uint8Array): Uint8Array {
+/**
+ * By key and then by value, so that the result does not depend on the order of arrival. The text ends with a line end.
+ * Millions of lines would take longer than a handler may, so it yields the number of lines after each step.
+ */
+export function* sortLines(text: Uint8Array): Generator<number, Uint8Array> {
 	const rankOf = (byte: number, isInKey: boolean): number =>
 		byte === lineFeed ? -2 : isInKey && byte === tab ? -1 : byte;
 	function compare(left: number, right: number): number {
@@ -54,5 +58,17 @@ export function sortLines(text: Uint8Array): Uint8Array {
 			if (leftByte === tab) isInKey = false;
 		}
 	}
-	return joinLines(text, lineStartsOf(text).sort(compare));
+	const starts = lineStartsOf(text);
+	const runs: number[][] = [];
+	for (let first = 0; first < starts.length; first += linesPerRun) {
+		runs.push(starts.slice(first, first + linesPerRun).sort(compare));
+		yield Math.min(linesPerRun, starts.length - first);
+	}
+	while (runs.length > 1) {
+		// The engine's sort merges two sorted runs in linear time.
+		const merged = runs.splice(0, 2).flat().sort(compare);
+		runs.push(merged);
+		yield merged.length;
+	}
+	return joinLines(text, runs[0] ?? []);
 }

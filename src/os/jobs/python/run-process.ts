@@ -12,7 +12,8 @@ import type { MapStage, ReduceStage, StartInfo } from "./system-calls.ts";
 
 /** After a crash, the drawing shows a process only for a while after its last report. */
 const reportUs = 3_000_000;
-const sortedBytesPerUs = 2;
+/** For each step of the sort. */
+const sortUsPerLine = 2;
 
 export interface ProcessMachine {
 	readonly ctx: NodeContext;
@@ -71,9 +72,12 @@ class ProcessAttempt {
 	*#reduce(start: StartLine, stage: ReduceStage): Task {
 		const { ctx, link } = this.#parts;
 		const lines = yield* new Shuffle(ctx, link, this.#home, stage).run();
-		if (link.isClosed) return;
-		yield* ctx.compute(Math.ceil(lines.length / sortedBytesPerUs));
-		yield* this.#execute(withInput(start, sortLines(lines)));
+		const sorting = sortLines(lines);
+		while (!link.isClosed) {
+			const step = sorting.next();
+			if (step.done === true) return yield* this.#execute(withInput(start, step.value));
+			yield* ctx.compute(sortUsPerLine * step.value);
+		}
 	}
 
 	*#execute(start: string, collector?: OutputCollector): Task {

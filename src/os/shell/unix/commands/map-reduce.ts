@@ -42,8 +42,8 @@ export const mapreduce: UnixCommand = {
 	means:
 		"Runs two Python programs like MAPPER | sort | REDUCER, on many machines. Both read stdin and print lines. " +
 		"A mapper runs beside each block, and prints a key, a tab and a value. All lines with one key go to one reducer.",
-	example: "mapreduce mapper.py reducer.py book.txt | head",
-	options: { r: `with this many reducers, up to ${reducerCounts.max}; without -r, there are ${reducerCounts.usual}` },
+	example: "mapreduce mapper.py reducer.py book.txt",
+	options: { r: `this many reducers, up to ${reducerCounts.max}; default: ${reducerCounts.usual}` },
 	valueOptions: "r",
 	argumentsMin: 3,
 	argumentsMax: unlimited,

@@ -235,7 +235,7 @@ describe("the manual", () => {
 	});
 
 	test.each(unixCommands)("$word has a page that fits the terminal, and an example that works", ({ word, example }) => {
-		const terminal = new ModelTerminal("touch book.txt count.py tidy.sh");
+		const terminal = new ModelTerminal("touch book.txt count.py mapper.py reducer.py tidy.sh");
 		const page = terminal.output(`man ${word}`);
 		const [usage = "", _meaning, ...rest] = page.split("\n");
 		expect(usage.split(" ")[0]).toBe(word);
