@@ -73,6 +73,12 @@ export const palettes: { readonly [theme in DrawingTheme]: DrawingPalette } = {
 	},
 };
 
+/** The fills of the regions in the editor's plan. They are not in the palette, which exports copy. */
+export const washes = {
+	light: { sunk: "#ece9e1", "select-wash": "#fbf0cf" },
+	dark: { sunk: "#0b0f14", "select-wash": "#3a3113" },
+} as const;
+
 /** CSS variable references, for pages that define these colours and follow the reader's theme. */
 export const pagePalette = Object.fromEntries(colourNames.map((name) => [name, `var(--${name})`])) as DrawingPalette;
 

@@ -134,3 +134,11 @@ export class SvgSurface implements Surface {
 		return inner;
 	}
 }
+
+/** What the surface has drawn, as a `data:` URL of an SVG image. */
+export function squareImageUrl(surface: SvgSurface, side: number): string {
+	// Larger than its view box, so that it stays sharp if it is rasterised before zooming.
+	const size = { viewBox: `0 0 ${side} ${side}`, width: side * 4, height: side * 4 };
+	const svg = element("svg", { xmlns: "http://www.w3.org/2000/svg", ...size }, surface.take());
+	return `data:image/svg+xml,${encodeURIComponent(svg)}`;
+}

@@ -21,6 +21,7 @@ export interface CanvasContext {
 	fillStyle: unknown;
 	strokeStyle: unknown;
 	globalAlpha: number;
+	globalCompositeOperation?: string;
 	lineWidth: number;
 	lineCap: string;
 	lineJoin: string;
@@ -135,6 +136,13 @@ export class CanvasSurface implements Surface {
 		this.#context.globalAlpha = this.#opacity = outerOpacity * opacity;
 		draw();
 		this.#context.globalAlpha = this.#opacity = outerOpacity;
+	}
+
+	/** Clears whatever `draw` would cover. */
+	erased(draw: () => void): void {
+		this.#context.globalCompositeOperation = "destination-out";
+		draw();
+		this.#context.globalCompositeOperation = "source-over";
 	}
 
 	/** A canvas has no accessible names; the page provides the text separately. */

@@ -68,3 +68,22 @@ export function measureTextWidth(text: string, font: string): number {
 	widthCache.set(key, width);
 	return width;
 }
+
+const descentCache = new Map<string, number>();
+
+/** From the baseline of a text to its `bottom`, in pixels. Browsers differ in where they put that. */
+export function measureDescent(font: string): number {
+	const cached = descentCache.get(font);
+	if (cached !== undefined) return cached;
+	measureContext ??= document.createElement("canvas").getContext("2d");
+	const context = measureContext;
+	if (context === null) return 0;
+	context.font = font;
+	const ascentFrom = (baseline: CanvasTextBaseline): number => {
+		context.textBaseline = baseline;
+		return context.measureText("x").actualBoundingBoxAscent;
+	};
+	const descent = ascentFrom("bottom") - ascentFrom("alphabetic");
+	descentCache.set(font, descent);
+	return descent;
+}

@@ -1,5 +1,6 @@
 /** Page object for the lab editor. */
 import type { Locator } from "playwright-core";
+import { evaluateGraph } from "../../support/browser/cytoscape-graph.ts";
 import type { WindowDriver } from "./window-driver.ts";
 
 const tabsMax = 200;
@@ -28,6 +29,11 @@ export class EditorDriver {
 	/** A node or link of the plan. */
 	part(name: string): Locator {
 		return this.canvas.getByRole("option", { name, exact: true });
+	}
+
+	/** The names, notes and badges that Cytoscape shows in the plan. An error's badge is "!". */
+	drawnWords(): Promise<readonly string[]> {
+		return evaluateGraph(this.canvas.locator(".editor-graph"), (cy) => cy.nodes().map((node) => node.style("label")));
 	}
 
 	field(label: string): Locator {

@@ -16,7 +16,9 @@ test("a lab is built without typing, run, given a cut link as its scenario, save
 	await editor.drop("Balancer", [0.45, 0.5]);
 	for (const y of [0.15, 0.5, 0.85]) await editor.drop("Server", [0.8, y]);
 	await driver.page.getByText("Next: link crowd to balancer.").waitFor();
-	expect(await driver.page.locator(".editor .tone-bad, .plan-badge").count()).toBe(0);
+	expect(await driver.page.locator(".editor .tone-bad").count()).toBe(0);
+	expect(await editor.drawnWords()).toContain("balancer");
+	expect(await editor.drawnWords()).not.toContain("!");
 	await driver.button("Connect").click();
 	await editor.click("crowd");
 	await editor.click("balancer");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DOMParser, type Element } from "@xmldom/xmldom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Point } from "../../../src/drawing/geometry/points.ts";
-import { palettes } from "../../../src/drawing/palette.ts";
+import { palettes, washes } from "../../../src/drawing/palette.ts";
 import { messagePaths } from "../../../src/drawing/topology/small-symbols.ts";
 import type { ExportOptions, ExportSource } from "../../../src/main/export/export.ts";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
@@ -475,11 +475,9 @@ describe("every SVG export", () => {
 
 	test("uses the colours of the window's design tokens", () => {
 		const tokens = readFileSync(join(rootDirectory, "src/renderer/style/tokens.css"), "utf8");
-		for (const [name, light] of Object.entries(palettes.light)) {
-			expect(tokens).toContain(
-				`--${name}: light-dark(${light}, ${palettes.dark[name as keyof typeof palettes.dark]});`,
-			);
-		}
+		const dark: { readonly [name: string]: string } = { ...palettes.dark, ...washes.dark };
+		for (const [name, light] of Object.entries({ ...palettes.light, ...washes.light }))
+			expect(tokens).toContain(`--${name}: light-dark(${light}, ${dark[name]});`);
 	});
 
 	test("renders in a browser and is not blank", async () => {
