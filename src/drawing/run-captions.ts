@@ -14,7 +14,7 @@ import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
 
 export interface RunCaptions
 	extends Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion" | "gauges">,
-		Pick<Captions, "shelves" | "arrows" | "tiles" | "computer" | "detailsOf"> {
+		Pick<Captions, "shelves" | "arrows" | "tiles" | "computer" | "screen" | "detailsOf"> {
 	readonly flows?: Traffic["flows"] | undefined;
 	readonly backlogs?: Traffic["backlogs"] | undefined;
 }
@@ -136,6 +136,7 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 		arrows: all.flatMap(({ arrows = [] }) => arrows),
 		tiles: all.find(({ tiles }) => tiles !== undefined)?.tiles,
 		computer: all.find(({ computer }) => computer !== undefined)?.computer,
+		screen: all.find(({ screen }) => screen !== undefined)?.screen,
 		detailsOf: (node) => all.flatMap((each) => each.detailsOf?.(node) ?? []),
 		flows: traffic?.flows,
 		backlogs: traffic?.backlogs,
@@ -181,5 +182,6 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		shelves: captions.shelves,
 		arrows: captions.arrows,
 		...(captions.computer && { computer: captions.computer }),
+		...(captions.screen && { screen: captions.screen }),
 	};
 }

@@ -20,6 +20,7 @@ import { Projection } from "../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../shared/projection/routes.ts";
 import { skewText } from "../../shared/time-text.ts";
 import type { ComputerState } from "../../shared/view/computer.ts";
+import type { FilmScreen } from "../../shared/view/film-screen.ts";
 import type { Gauge } from "../../shared/view/outline.ts";
 import type { Arrow, SelectedToken, Shelf, Token } from "../../shared/view/shelves.ts";
 import type { LegendEntry, LinkName, Tone } from "../../shared/view/view.ts";
@@ -126,6 +127,8 @@ export interface TopologyScene {
 	readonly shelves?: readonly Shelf[] | undefined;
 	readonly arrows?: readonly Arrow[] | undefined;
 	readonly computer?: ComputerState | undefined;
+	/** Not part of the drawing: exports show it beside it. */
+	readonly screen?: FilmScreen;
 	readonly selectedToken?: SelectedToken | undefined;
 	/** Painted under a drawing whose nodes are too small for captions. */
 	readonly legend?: readonly LegendEntry[] | undefined;

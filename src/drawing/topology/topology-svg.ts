@@ -6,8 +6,10 @@
 import type { Plan } from "../../shared/plan/plan.ts";
 import { reasonText, type Story } from "../../shared/story/story.ts";
 import type { LabOutline } from "../../shared/view/outline.ts";
+import { filmWidthPx, paintFilmAside } from "../film/film-painter.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import type { Box, Size } from "../geometry/boxes.ts";
+import { areaOf } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import { drawingLabels } from "../labels.ts";
 import type { DrawingPalette } from "../palette.ts";
@@ -260,8 +262,14 @@ function footSvg(
 }
 
 /** @returns a document, or with `isInline` an element for a page */
+/** A story needs the room, and is about an earlier time. */
+function filmAside({ scene, told }: TopologySvgInput): PictureAside | undefined {
+	const screen = told === undefined ? scene?.screen : undefined;
+	return screen && { widthPx: filmWidthPx, paint: (surface, box) => paintFilmAside(surface, screen, areaOf(box, 0)) };
+}
+
 export function topologySvg(input: TopologySvgInput): string {
-	const { view, heading, palette, aside, isInline, id = "topology" } = input;
+	const { view, heading, palette, aside = filmAside(input), isInline, id = "topology" } = input;
 	const layout = { ...input.layout.withPartition(view.partition), spreadClient: undefined };
 	const asidePx = aside === undefined ? 0 : aside.widthPx + marginPx;
 	const widthPx = Math.max(widthPxMin, layout.size.width + asidePx) + marginPx * 2;

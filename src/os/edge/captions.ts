@@ -11,8 +11,8 @@ import { readDetails } from "./view/details.ts";
 import { findSource } from "./view/film-source.ts";
 import { outlineSites } from "./view/lesson.ts";
 import { type PlayerState, readAudiences, readCaches, readPlayers, streamingFacts } from "./view/model.ts";
-import { outline, readGauges } from "./view/outline.ts";
-import { readFilmShelf } from "./view/shelves.ts";
+import { outline } from "./view/outline.ts";
+import { readScreen } from "./view/screen.ts";
 import { streamingCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -56,8 +56,7 @@ export const captions: CaptionSource = {
 		]);
 		return {
 			byNode,
-			gauges: readGauges(players),
-			shelves: players.map((player) => readFilmShelf(props, player)),
+			screen: readScreen(props),
 			detailsOf: (node) => readDetails(props, node),
 			conclusion: conclude(players, props),
 		};

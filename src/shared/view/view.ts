@@ -5,6 +5,7 @@ import type { Traffic } from "../events/traffic.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
 import type { ComputerState } from "./computer.ts";
+import type { FilmScreen } from "./film-screen.ts";
 import type { Gauge, LabOutline, ServiceOutline } from "./outline.ts";
 import type { LabCondition } from "./select-for-plan.ts";
 import type { Arrow, Detail, Shelf, Token } from "./shelves.ts";
@@ -96,6 +97,8 @@ export interface Captions {
 	readonly tiles?: ReadonlyMap<number, Pick<Token, "state" | "hue" | "legend">> | undefined;
 	/** Fills the racks of an outline that has a `computer`. */
 	readonly computer?: ComputerState | undefined;
+	/** What the user of a video player sees. Exports show it beside the cluster. */
+	readonly screen?: FilmScreen | undefined;
 	/** Called only for the selected node. */
 	detailsOf?(node: number): readonly Detail[];
 	/** Replaces `byNode` in the drawing, if that has amounts which a gauge or a shelf already shows. */

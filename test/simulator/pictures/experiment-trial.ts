@@ -33,6 +33,7 @@ function marksOf(scene: TopologyScene, stopped: ReadonlySet<number>): string {
 		scene.shelves?.map(({ tokens }) => tokens.map(({ slot, text, state }) => [slot, text, state])),
 		scene.arrows?.map(({ from, to, kind }) => [from, to, kind]),
 		scene.computer?.handovers,
+		scene.screen?.buffer.map(({ source }) => source),
 		scene.gauges?.map(({ texts }) => texts),
 		scene.flows?.filter(({ isFailing }) => isFailing).map(({ from, to }) => [from, to]),
 	]);

@@ -36,7 +36,6 @@ const truths: { readonly [gauge: string]: Truth } = {
 	repairs: field("drives-coordinator", "stripesMissingUnits"),
 	pool: (probe) =>
 		Math.max(...Object.values(memoryOf(probe, "web-server").dependencies as object).map(({ busy }) => busy)),
-	buffer: (probe) => [Number(memoryOf(probe, "player").bufferedUs ?? 0), usPerSecond / 2],
 	clock: (probe) => Math.abs(timeOf(probe) - timeOf({ ...probe, node: 0 })),
 	job: (probe) => [Number(/(\d+) of/.exec(String(memoryOf(probe, "jobs").running))?.[1]), 1],
 	queries({ events, plan }) {
@@ -109,15 +108,6 @@ test.each<[lab: string, gauges: string, untilSeconds: number, faults: LabCase["f
 		[
 			[2, "crash worker for 6s"],
 			[5, "crash jobs for 1s"],
-		],
-	],
-	[
-		"movie-night",
-		"buffer",
-		14,
-		[
-			[6, "crash chicago-door"],
-			[11, "crash laptop for 1s"],
 		],
 	],
 	["server-on-fire", "job", 12, [[6, "crash machine-1 machine-2"]]],

@@ -106,12 +106,7 @@ export const labCases: readonly LabCase[] = [
 	),
 	labCase("leaderless", 30, [/stores/, /lacks/]),
 	labCase("misbehaving", 8, [/^no errors$/]),
-	labCase(
-		"movie-night",
-		30,
-		[/film playing/, /watching/, /items cached/, /\d stalled/],
-		[18, "cut texas texas-origin"],
-	),
+	labCase("movie-night", 30, [/^playing$/, /watching/, /items cached/, /\d stalled/], [18, "cut texas texas-origin"]),
 	labCase("mutual-exclusion", 3, [/critical section/, /^waiting/], [2, "crash node-2"]),
 	labCase("one-box-or-many", 5, []),
 	labCase("paxos", 10, [/^learned/], [3, "crash acceptor-2"], [5, "wipe acceptor-1"]),

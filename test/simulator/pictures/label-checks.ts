@@ -81,7 +81,8 @@ const truths: { readonly [service: string]: Truth } = {
 		exactly(state.keeps === "memory" ? `${state.cartsInMemory} carts? in memory` : "keeps no carts"),
 	"quorum-store": ({ state }) => new RegExp(`^(cart-\\d: no quorum|lacks|holds|stores ${sizeOf(state.keys)} key)`),
 	"files-blocks": ({ state }) => new RegExp(`^($|has job|copies|${sizeOf(state.copies)} replica)`),
-	player: ({ state }) => exactly(state.film === "" ? "" : `film ${state.phase}`),
+	player: ({ state }) =>
+		exactly(state.film === "" ? "" : `film ${state.phase}`.replace(/film (playing|stalled)/, "$1")),
 	"paxos-proposer": ({ state }) =>
 		state.phase === "done"
 			? exactly(`learned: ${state.value}`)

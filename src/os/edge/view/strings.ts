@@ -4,19 +4,13 @@ import type { FactValue } from "../../../shared/fact.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatMilliseconds, formatRunningTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import { formatPosition } from "../../../shared/view/film-screen.ts";
 import type { audienceStated, cacheStated } from "../fact-names.ts";
-import type { CacheState, Hop, LoadedSegment, PlayerState } from "./model.ts";
-
-const formatPosition = (us: number): string => {
-	const wholeSeconds = Math.floor(us / 1_000_000);
-	return `${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, "0")}`;
-};
+import type { CacheState, Hop, PlayerState } from "./model.ts";
 
 export const filmTimelineStrings = {
 	buffer: (us: number) => `Buffer: ${formatRunningTime(us)}`,
 	empty: "Buffer: empty",
-	playing: (positionUs: number) => `The film is playing: ${formatPosition(positionUs)}`,
-	stalled: (positionUs: number) => `The film has stopped at ${formatPosition(positionUs)}`,
 	timelineLabel: "The film, and where it came from",
 	playhead: "now",
 	crash: "crash",
@@ -27,7 +21,7 @@ export const filmTimelineStrings = {
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const streamingCaptionStrings = {
 	streamingTo: (name: string) => `streaming to ${name}`,
-	film: (phase: string) => `film ${phase}`,
+	film: (phase: string) => (phase === "playing" || phase === "stalled" ? phase : `film ${phase}`),
 	playing: (count: number) => `${formatThousands(count)} watching`,
 	stalled: (count: number) => `${formatThousands(count)} stalled`,
 	cached: (count: number) => `${pluralise(count, "item")} cached`,
@@ -46,8 +40,6 @@ export const streamingCaptionStrings = {
 export const edgeOutlineStrings = {
 	names: { title: "Name service", name: "the name service" },
 	viewers: { title: "Other viewers", name: "the audience" },
-	legend: "film in the buffer",
-	buffered: (time: string) => [`${time} in the buffer`, `${time} left`, time],
 } as const;
 
 export const edgeLessonStrings = {
@@ -57,19 +49,6 @@ export const edgeLessonStrings = {
 	nameService: "name service",
 	origin: "origin server",
 	door: "load balancer",
-} as const;
-
-export const edgeShelfStrings = {
-	title: "Next in the film",
-	noun: ["piece", "pieces"],
-	from: (region: string | undefined) =>
-		region === undefined ? "piece of the film" : `piece from ${region.charAt(0).toUpperCase()}${region.slice(1)}`,
-	loaded: ({ segment, from, kilobitsPerSecond, rendition }: LoadedSegment) =>
-		`piece ${segment + 1} from ${from}, ${kilobitsPerSecond} kbit/s${rendition > 0 ? ", lower quality" : ""}`,
-	missing: "missing",
-	isMissing: (number: string) => `piece ${number} has not arrived`,
-	onScreen: (number: number) => `${number} is on screen`,
-	waitsFor: (number: number) => `waiting for ${number}`,
 } as const;
 
 const hopActions: { readonly [action: string]: string } = {

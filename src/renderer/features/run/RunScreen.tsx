@@ -1,9 +1,11 @@
 /** The run screen: top bar, status, one view under a row of tabs, side column and playback controls. */
 import { type ReactElement, useEffect } from "react";
+import { runsAny } from "../../../shared/view/plan-nodes.ts";
 import { RunContext, useApp } from "../../parts/context.ts";
 import { focusPanel, isFocusLost, refocusStageAfterClick } from "../../parts/focus.ts";
 import { NoteLine, NoticeRows } from "../../parts/Notices.tsx";
 import { useStore } from "../../state/store.ts";
+import { Film } from "../../views/streaming/Film.tsx";
 import { OpenFiles } from "./editor/OpenFiles.tsx";
 import { ComparisonStage } from "./frame/ComparisonStage.tsx";
 import { RunHeader } from "./frame/RunHeader.tsx";
@@ -31,7 +33,9 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 	const isOutdated = useStore(run.store, (state) => state.isOutdated);
 	const isOtherOutdated = useStore((comparison?.other ?? run).store, (state) => state.isOutdated);
 	const { freePlay } = run.plan;
-	const singleRunClass = `lab${isWatching ? " is-watching" : ""}${hasTerminal ? " has-terminal" : ""}`;
+	const hasFilm = runsAny(run.plan, "player");
+	const sideClass = hasTerminal ? " has-terminal" : hasFilm ? " has-film" : "";
+	const singleRunClass = `lab${isWatching ? " is-watching" : ""}${sideClass}`;
 	return (
 		<RunContext value={run}>
 			{/* biome-ignore lint/a11y: not a control; it only moves the focus after a mouse click on one */}
@@ -61,6 +65,11 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 							</div>
 						)}
 						{tab === "cluster" && freePlay !== undefined && !isWatching && <TryThis freePlay={freePlay} />}
+						{tab === "cluster" && hasFilm && isWatching && (
+							<div className="side-top">
+								<Film run={run} hasBuffer={false} />
+							</div>
+						)}
 						<SidePanel />
 					</>
 				)}

@@ -1,4 +1,4 @@
-/** The cluster above a timeline of the film, which keeps past stalls and switches in view. */
+/** The cluster above the film and its timeline, which keeps past stalls and switches in view. */
 import { X } from "lucide-react";
 import type { CSSProperties, ReactElement } from "react";
 import { drawSources } from "../../../os/edge/view/film-source.ts";
@@ -11,9 +11,9 @@ import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useConcealed } from "../drawing/use-concealed.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../service-view.ts";
 import { type FilmPart, readFilm } from "./drawing-model.ts";
+import { Film } from "./Film.tsx";
 import "./film-drawing.css";
 
 /** Visible range before and after the playhead. */
@@ -33,20 +33,22 @@ export function FilmDrawing(props: DrawingProps): ReactElement {
 	const [player] = players;
 	// A walkthrough of the first request has no film to show yet, and needs the room.
 	const isStarting = (player?.positionUs ?? 0) < startUs;
-	const hasTimeline = !isConcealed && !(props.isWalkthrough && isStarting);
+	const hasFilm = player !== undefined && !(props.isWalkthrough && isStarting);
 	return (
-		<div className={hasTimeline ? "film-drawing has-timeline" : "film-drawing"}>
+		<div className={hasFilm ? "film-drawing has-film" : "film-drawing"}>
 			<SummarisedCluster
 				{...props}
 				hide={hide}
 				hidesLoad
 				captions={{ byNode: captionParts(viewProps), arrows: drawSources(viewProps, players) }}
 				outlineForLesson={outlineSites}
-			>
-				{player?.phase === "playing" && <Badge tone="good" icon="check" text={labels.playing(player.positionUs)} />}
-				{player?.phase === "stalled" && <Badge tone="bad" icon="warning" text={labels.stalled(player.positionUs)} />}
-			</SummarisedCluster>
-			{hasTimeline && <Timeline run={props.run} />}
+			/>
+			{hasFilm && (
+				<div className="film-row" data-solid>
+					<Film run={props.run} hasBuffer={false} />
+					{!isConcealed && <Timeline run={props.run} />}
+				</div>
+			)}
 		</div>
 	);
 }
@@ -69,7 +71,7 @@ function Timeline({ run }: Pick<DrawingProps, "run">): ReactElement | null {
 	const hasBuffer = bufferedUs >= 100_000;
 	const style = { "--now": ratioAt(playheadUs), "--ahead": ratioAt(playheadUs + bufferedUs) } as CSSProperties;
 	return (
-		<div className="film-line" style={style} data-solid>
+		<div className="film-line" style={style}>
 			<p className="film-ahead">{hasBuffer ? labels.buffer(bufferedUs) : labels.empty}</p>
 			<ol className="film-parts" aria-label={labels.timelineLabel}>
 				{visibleParts.map((part) => (

@@ -4,6 +4,7 @@
  */
 
 import { type PlayerState, readPlayers } from "../../../os/edge/view/model.ts";
+import { cityName } from "../../../os/edge/view/screen.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
@@ -119,14 +120,6 @@ function listCities(plan: Plan, view: ProjectionSnapshot | undefined): readonly 
 		name,
 		isDown: edges.filter((node) => cityName(plan, plan.nodes[node]?.name ?? "") === name).every(isDown),
 	}));
-}
-
-/** The server's region in title case, or its name if it has no region. */
-function cityName({ nodes, regions }: Plan, server: string): string {
-	const region = regions[nodes.find(({ name }) => name === server)?.region ?? -1];
-	return region === undefined
-		? server
-		: region.replace(/(^|-)[a-z]/g, (start) => start.replace("-", " ").toUpperCase());
 }
 
 interface TimelineInput {

@@ -1,6 +1,5 @@
-/** Clients, balancers, web servers, caches, carts and films. */
+/** Clients, balancers, web servers, caches and carts. */
 import { cartAnswered, cartKept } from "../../../../src/os/carts/fact-names.ts";
-import { segmentPlayed } from "../../../../src/os/edge/fact-names.ts";
 import { registry } from "../../../../src/os/registry.ts";
 import { parseDurationUs, usPerSecond } from "../../../../src/shared/units.ts";
 import type { Memory } from "../observed-lab.ts";
@@ -8,7 +7,7 @@ import { inMemory, type OraclesByPlace, type Question, wasRecently } from "../or
 import { type Range, rangeOf, sizeOf, sumOf, type Truth } from "../truth.ts";
 
 /** How often these services publish their state. */
-const reportUs = { audience: 1_000_000, edge: 500_000, player: 500_000 };
+const reportUs = { audience: 1_000_000, edge: 500_000 };
 
 export function settingOf({ truth, node }: Pick<Question, "truth" | "node">, service: string, key: string): unknown {
 	return (
@@ -71,10 +70,6 @@ function edgeHitPercent(question: Question): Range {
 		(100 * hitCount) / Math.max(1, hitCount + otherCount);
 	return { min: Math.floor(percent(hits.min, others.max)), max: percent(hits.max, others.min) };
 }
-
-/** The piece that is on screen, from 1; 0 before the first. */
-const pieceOnScreen = ({ truth, node }: Question): number =>
-	(truth.remembered(truth.facts(segmentPlayed, node)).at(-1)?.body.segment ?? -1) + 1;
 
 function cartOf({ truth, node, token, numbers: [number] }: Question): readonly number[] {
 	const key = String(token?.key);
@@ -151,20 +146,6 @@ export const webOracles: OraclesByPlace = {
 			return [Number(items), rangeOf([Math.max(1, Number(items)), Number(size)])];
 		},
 	},
-	"gauge buffer": {
-		"TIME in the buffer": (question) => {
-			const { min, max } = inMemory("player", ({ bufferedUs = 0 }) => Number(bufferedUs), reportUs.player)(question);
-			// It drains between two samples, and is then filled by a whole piece.
-			return { min: min - reportUs.player, max: max + reportUs.player };
-		},
-	},
-	"token film": {
-		"#": (question) => {
-			const isStalled = question.truth.memory(question.node, "player").phase === "stalled";
-			return Math.max(1, pieceOnScreen(question) + Number(isStalled)) + Number(question.token?.slot);
-		},
-	},
-	"note film": { "# is on screen": pieceOnScreen, "waiting for #": (question) => pieceOnScreen(question) + 1 },
 	"token carts.memory": { "cart #: # (?:items?|lost)": cartOf, "cart #: # of #": incompleteCartOf },
 	"token carts.database": {
 		"cart #: # items?": (question) => cartOf({ ...question, node: "" }),

@@ -1,4 +1,4 @@
-/** Compares the shelves of files, films, jobs and drives with the nodes' disks, memory and raw events. */
+/** Compares the shelves of files, jobs and drives with the nodes' disks, memory and raw events. */
 import { expect, test } from "vitest";
 import type { Kernel } from "../../../../src/core/kernel.ts";
 import { sumsMatch } from "../../../../src/os/files/blocks/block-drive.ts";
@@ -146,34 +146,6 @@ test("each server shows its version of the file, and the laptop the outcome of i
 		const states = tokensOf(moment, "used-file:0").map(({ state }) => state);
 		expect(states, moment.context).toEqual(last ? [last.end?.status === "ok" ? "new" : "missing"] : []);
 		for (const state of states) seen.add(state);
-	}
-	expect([...seen].sort()).toEqual(["held", "missing", "new"]);
-});
-
-test("the film's shelf starts at the player's position, and has no gap within its buffer", async () => {
-	const requests = collect("messageSent", "http.request");
-	const faults = [
-		[12, "crash chicago-door"],
-		[17, "crash ohio-door"],
-	] as const;
-	const seen = new Set<string>();
-	for await (const moment of observeShelves({ lab: "movie-night", untilSeconds: 26, faults }, requests.onStart)) {
-		const tokens = tokensOf(moment, "film:0");
-		const [player] = inspectAll(moment, "player");
-		if (player === undefined) expect(tokens, moment.context).toEqual([]);
-		if (!player?.isUp || !["playing", "stalled"].includes(String(player.state.phase))) continue;
-		const first = Math.floor(Number(player.state.positionUs) / usPerSecond) + 1;
-		expect(tokens[0]?.text, moment.context).toBe(String(first));
-		const gap = tokens.find(({ state }) => state === "missing")?.slot ?? tokens.length;
-		expect(gap, moment.context).toBe(Math.min(6, Math.ceil(Number(player.state.bufferedUs) / usPerSecond)));
-		for (const { text, state } of tokens) {
-			seen.add(state);
-			const request = requests.events.findLast(
-				({ node, value }) => node === 0 && /\/(\d+)/.exec(String(value.path))?.[1] === String(Number(text) - 1),
-			);
-			const door = moment.plan.nodes[Number(request?.fields.to)]?.name;
-			if (state !== "missing") expect(door, moment.context).toBe(state === "held" ? "chicago-door" : "ohio-door");
-		}
 	}
 	expect([...seen].sort()).toEqual(["held", "missing", "new"]);
 });

@@ -1,6 +1,7 @@
 /** The one thing that the side column holds, and below it the folded terminal and the line of what has gone wrong. */
 import { X } from "lucide-react";
 import { type ComponentType, lazy, type ReactElement, type ReactNode, Suspense } from "react";
+import { runsAny } from "../../../../shared/view/plan-nodes.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { useStore } from "../../../state/store.ts";
@@ -12,6 +13,7 @@ import { Why } from "../panels/overview/Why.tsx";
 import { ClockSummary, Summary, SummaryFoot } from "../panels/summary/Summary.tsx";
 import type { SideView } from "../state/run-state.ts";
 import { useClockNode } from "../tools/use-tool.ts";
+import { FoldedFilm } from "./FoldedFilm.tsx";
 import { SideTerminal } from "./SideTerminal.tsx";
 import { useOpenerFocus } from "./use-opener-focus.ts";
 import { WhatIfPanel } from "./WhatIfPanel.tsx";
@@ -35,13 +37,14 @@ function useSideView(): SideView {
 }
 
 export function SidePanel(): ReactElement {
-	const { terminal } = useRun();
+	const { terminal, plan } = useRun();
 	const side = useSideView();
 	const clockNode = useClockNode();
 	const isWatching = useRunState((state) => state.mode === "watching");
 	const isTerminalOpen = useStore(terminal.store, ({ isOpen }) => isOpen);
 	const showsTerminal = side === "home" && clockNode === null && isTerminalOpen;
 	const showsSummary = side === "home" && !showsTerminal && !isWatching;
+	const hasFilm = runsAny(plan, "player") && !terminal.isAvailable;
 	return (
 		<>
 			{side !== "home" && <OpenedPanel key={side} side={side} />}
@@ -51,6 +54,7 @@ export function SidePanel(): ReactElement {
 				</div>
 			)}
 			{terminal.isAvailable && <SideTerminal isFolded={!showsTerminal} />}
+			{hasFilm && (side !== "home" || clockNode !== null) && <FoldedFilm />}
 			{side === "home" && isWatching && <WatchPanel />}
 			{!showsSummary && side !== "why" && !isWatching && (
 				<div className="side is-brief">

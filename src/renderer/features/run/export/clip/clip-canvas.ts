@@ -1,4 +1,5 @@
 /** Paints the frames of a clip: the status sentence, the cluster and its legend, the terminal, a note and the time. */
+import { filmWidthPx, paintFilmAside } from "../../../../../drawing/film/film-painter.ts";
 import { type Box, inflate, type Size } from "../../../../../drawing/geometry/boxes.ts";
 import type { DrawingPalette } from "../../../../../drawing/palette.ts";
 import { measureOn } from "../../../../../drawing/surface.ts";
@@ -40,6 +41,8 @@ export interface ClipLook {
 	readonly drawingSize: Size;
 	readonly palette: DrawingPalette;
 	readonly hasTerminal: boolean;
+	/** The terminal takes its place if there are both. */
+	readonly hasFilm: boolean;
 	/** Those within the range. */
 	readonly stops: readonly Stop[];
 	/** Of the whole run, by which the notes are numbered. */
@@ -58,7 +61,8 @@ export class ClipCanvas {
 
 	constructor(look: ClipLook) {
 		const { width, height } = look.drawingSize;
-		const besidePx = marginPx * 2 + (look.hasTerminal ? terminalWidthPx + marginPx : 0);
+		const sidePx = look.hasTerminal ? terminalWidthPx : look.hasFilm ? filmWidthPx : 0;
+		const besidePx = marginPx * 2 + (sidePx === 0 ? 0 : sidePx + marginPx);
 		this.#look = look;
 		const scale = Math.min(1, stageMax.width / width, stageMax.height / height);
 		this.#stage = {
@@ -97,6 +101,9 @@ export class ClipCanvas {
 		if (terminal !== null) {
 			const box = { left: right - terminalWidthPx, top, right, bottom: bottom - marginPx / 2 };
 			paintTerminal(surface, terminal, { box, atUs });
+		} else if (cluster.scene.screen !== undefined) {
+			const side = { x: right - filmWidthPx, y: top, width: filmWidthPx, height: stage.height };
+			paintFilmAside(surface, cluster.scene.screen, side);
 		}
 		if (stop === null) return;
 		const vertex = layout.vertices[stop.node];

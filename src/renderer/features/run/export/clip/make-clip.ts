@@ -2,6 +2,7 @@
 
 import { type DrawingTheme, palettes } from "../../../../../drawing/palette.ts";
 import { sparesOf } from "../../../../../shared/plan/spares.ts";
+import { runsAny } from "../../../../../shared/view/plan-nodes.ts";
 import type { Stop } from "../../state/notes/stops.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { layoutsOf } from "../cluster-scene.ts";
@@ -45,6 +46,7 @@ async function prepareClip(run: RunController, options: ClipOptions, signal: Abo
 		drawingSize: layoutWith(sparesOf(plan)).size,
 		palette: palettes[theme],
 		hasTerminal,
+		hasFilm: runsAny(plan, "player"),
 		stops,
 		stopCount: options.stops.length,
 	});

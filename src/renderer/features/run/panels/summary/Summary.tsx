@@ -2,10 +2,12 @@
 import { History } from "lucide-react";
 import type { ReactElement } from "react";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
+import { runsAny } from "../../../../../shared/view/plan-nodes.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
+import { Film } from "../../../../views/streaming/Film.tsx";
 import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
 import { isAtEnd, listedUs } from "../../state/run-state.ts";
 import { describePastFaults } from "../../status/fault-rows.ts";
@@ -23,17 +25,20 @@ import "./summary.css";
 const labels = strings.overview;
 
 export function Summary(): ReactElement {
-	const { plan, causes } = useRun();
+	const run = useRun();
+	const { plan, causes } = run;
 	const areCausesOff = useStore(causes.store, ({ status }) => status === "off");
+	const hasFilm = runsAny(plan, "player");
 	return (
 		<div className="run-summary" tabIndex={-1}>
 			<Scroll label={labels.summary.label}>
+				{hasFilm && <Film run={run} hasBuffer />}
 				<div className="run-summary-part free-play-buttons">{plan.freePlay === undefined && <LabLinks />}</div>
 				<div className="run-summary-part run-summary-faults">
 					<ActiveFaults />
 				</div>
 				<div className="run-summary-rest">
-					<WorkSummary />
+					{!hasFilm && <WorkSummary />}
 					{areCausesOff && <p className="run-summary-part soft">{strings.solvers.noCauses}</p>}
 					<PlannedFaults />
 				</div>
