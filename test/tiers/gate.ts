@@ -131,6 +131,7 @@ const health = [
 	"test/simulator/health/sample.slow.test.ts",
 	"test/simulator/numbers/generated-labs.slow.test.ts",
 	"test/simulator/pictures/first-experiments.slow.test.ts",
+	"test/simulator/why/card-fix.slow.test.ts",
 	"test/simulator/pictures/gauges.slow.test.ts",
 	"test/simulator/pictures/one-computer.slow.test.ts",
 	"test/simulator/pictures/shelves/agreement.slow.test.ts",

@@ -66,8 +66,11 @@ freePlay:
       shows: Every snapshot finishes within 5 seconds.
 
 card:
-  experiment: >-
-    Cut the link between branch-1 and branch-2, then take a snapshot. A marker is lost, so the snapshot never finishes.
+  experiment:
+    - text: >-
+        Cut the link between branch-1 and branch-2, then take a snapshot. A marker is lost, so the snapshot never
+        finishes.
+      steps: [cut branch-1 branch-2]
 
 variants:
   - id: no-markers

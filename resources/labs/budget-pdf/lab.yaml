@@ -106,11 +106,17 @@ freePlay:
 
 card:
   experiment:
-    - When the file has been saved, crash the leader. Another server takes over, and the file still opens.
-    - Crash a second server. One of three is not a majority, so the file no longer opens.
-    - >-
-      Restart both servers, and the file opens again. Then cut the link from the laptop to one of them. The laptop finds
-      another way.
+    - text: When the file has been saved, crash the leader. Another server takes over, and the file still opens.
+      steps: [crash leader of *-1]
+    - text: Crash a second server. One of three is not a majority, so the file no longer opens.
+      steps: [crash any 1 of *-1]
+      needs: [crash any 1 of *-1]
+    - text: >-
+        Restart both servers, and the file opens again. Then cut the link from the laptop to one of them. The laptop
+        finds another way.
+      steps: [restart any 2 of *-1, cut any 1 of laptop *-1]
+      needs: [crash any 2 of *-1]
+  keywords: [budget, budget.pdf]
 
 variants:
   - id: one-machine

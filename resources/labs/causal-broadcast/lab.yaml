@@ -71,9 +71,11 @@ freePlay:
 
 card:
   parameters: { answerRatio: 1 }
-  experiment: >-
-    Cut the link between node-1 and node-2, then post a question. node-2 misses it, and holds back the posts that follow
-    it until you repair the link.
+  experiment:
+    - text: >-
+        Cut the link between node-1 and node-2, then post a question. node-2 misses it, and holds back the posts that
+        follow it until you repair the link.
+      steps: [cut node-1 node-2]
 
 variants:
   - id: plain

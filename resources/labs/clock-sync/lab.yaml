@@ -83,9 +83,11 @@ freePlay:
     - { title: Synchronise a clock, nodes: fast, ask: sync }
 
 card:
-  experiment: >-
-    Cut the link to the node fast. Then choose Clock, and set that node 2 s ahead. It stays wrong until you
-    repair the link.
+  experiment:
+    - text: >-
+        Cut the link to the node fast. Then choose Clock, and set that node 2 s ahead. It stays wrong until you repair
+        the link.
+      steps: [cut server fast, clock fast +2s]
 
 variants:
   - id: ignore-travel

@@ -71,9 +71,11 @@ freePlay:
 
 card:
   parameters: { patience: 500ms }
-  experiment: >-
-    Pause the run. Select three nodes in turn, and let each lock all resources. Press Play: they wait in a cycle, until
-    a probe finds it.
+  experiment:
+    - text: >-
+        Pause the run. Select three nodes in turn, and let each lock all resources. Press Play: they wait in a cycle,
+        until a probe finds it.
+      steps: [ask any 3 of node-* "lock*"]
 
 variants:
   - id: nobody-looks

@@ -74,6 +74,11 @@ freePlay:
     - { nodes: node-*, service: elections, config: { coordinatorTimeout: 3s } }
   keepChecks: [one-leader-a-round, messages]
 
+card:
+  experiment:
+    - text: Crash the leader and watch the election. Then restart it, and it takes over again.
+      steps: [crash leader of node-*]
+
 variants:
   - id: impatient
     title: Candidates do not wait for answers

@@ -107,11 +107,13 @@ card:
   parameters: { ratePerSecond: 200 }
   experiment:
     - text: Crash three web servers. The balancer sends their visitors to the other 47, and no visit fails.
-      faults: 3
-    - >-
-      Click the crowd, and drag its slider all the way to the right. The balancer refuses the visitors that the servers
-      have no time for.
-    - Crash the balancer. The web servers are still up, but no visitor reaches them.
+      steps: [crash any 3 of web-*]
+    - text: >-
+        Click the crowd, and drag its slider all the way to the right. The balancer refuses the visitors that the
+        servers have no time for.
+      steps: [ask crowd "rate 600"]
+    - text: Crash the balancer. The web servers are still up, but no visitor reaches them.
+      steps: [crash balancer]
 
 variants:
   - id: no-reserve

@@ -141,9 +141,14 @@ card:
   spares:
     - { nodes: web-*, count: 5 }
   experiment:
-    - Click the crowd, and drag its slider all the way to the right. The queue fills, and visits fail.
-    - If a long queue forms, click spare servers to switch them on. Once it is short again, crash a server.
-    - Click the arrow from the crowd, and drag its slider all the way to the right. The visitors give up waiting.
+    - text: Click the crowd, and drag its slider all the way to the right. The queue fills, and visits fail.
+      steps: [ask crowd "rate 300"]
+    - text: Press “Add a server” until the queue is short again. Then crash a server.
+      steps: [restart any 1 of web-*, crash any 1 of web-*]
+      needs: [ask crowd "rate 300"]
+    - text: Click the arrow from the crowd, and drag its slider all the way to the right. The visitors give up waiting.
+      steps: [set link crowd balancer latency 2s]
+  keywords: [balancer, load balancer]
 
 variants:
   - id: no-health-checks

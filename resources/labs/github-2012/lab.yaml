@@ -85,9 +85,11 @@ freePlay:
   experiment: Cut the link between power and board-1, and then the link between the two servers.
 
 card:
-  experiment: >-
-    Cut the link between power and board-1, and then the link between the two servers. Both become active, and write to
-    the same disk.
+  experiment:
+    - text: >-
+        Cut the link between power and board-1, and then the link between the two servers. Both become active, and write
+        to the same disk.
+      steps: [cut power board-1, cut server-1 server-2]
 
 variants:
   - id: maintenance-mode

@@ -68,9 +68,12 @@ freePlay:
   experiment: Cut the link between east and west, and heal it after a few seconds.
 
 card:
-  experiment: >-
-    Click East with the Cut tool, and cut it off. When db-3 has become the primary, repair the fault. How many writes
-    are lost?
+  experiment:
+    - text: >-
+        Click East with the Cut tool, and cut it off. When db-3 has become the primary, repair the fault. How many
+        writes are lost?
+      steps:
+        - ["partition {@east} {*}", cut east west]
 
 variants:
   - id: same-region

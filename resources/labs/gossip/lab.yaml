@@ -80,9 +80,11 @@ freePlay:
       shows: Every running node learns each rumour within 30 rounds.
 
 card:
-  experiment: >-
-    Use Partition to separate node-7 and node-8 from the rest, then spread a rumour. It reaches all the others. Repair
-    the fault, and those two catch up.
+  experiment:
+    - text: >-
+        Use Partition to separate node-7 and node-8 from the rest, then spread a rumour. It reaches all the others.
+        Repair the fault, and those two catch up.
+      steps: ["partition {node-7 node-8} {*}"]
 
 variants:
   - id: lost-interest

@@ -65,9 +65,11 @@ freePlay:
   experiment: Crash the worker just before it finishes a job, and restart it.
 
 card:
-  experiment: >-
-    Right-click the arrow from worker to jobs. Under One way, cut that direction, and repair it a little later. An
-    acknowledgement is lost, so an email goes out twice.
+  experiment:
+    - text: >-
+        Right-click the arrow from worker to jobs. Under One way, cut that direction, and repair it a little later. An
+        acknowledgement is lost, so an email goes out twice.
+      steps: [cut worker -> jobs]
 
 variants:
   - id: skip-sent

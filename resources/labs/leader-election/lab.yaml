@@ -112,9 +112,16 @@ freePlay:
 card:
   parameters: { servers: 5 }
   experiment:
-    - Crash the leader, and watch the others elect a new one.
-    - When there is a new leader, crash it too. Three of five servers are still a majority, so they elect another one.
-    - Crash a third server. Two of five cannot elect a leader or commit a write, until you restart one of the others.
+    - text: Crash the leader, and watch the others elect a new one.
+      steps: [crash leader of server-*]
+    - text: >-
+        When there is a new leader, crash it too. Three of five servers are still a majority, so they elect another one.
+      steps: [crash leader of server-*]
+      needs: [crash any 1 of server-*]
+    - text: >-
+        Crash a third server. Two of five cannot elect a leader or commit a write, until you restart one of the others.
+      steps: [crash any 1 of server-*]
+      needs: [crash any 2 of server-*]
 
 variants:
   - id: no-sync

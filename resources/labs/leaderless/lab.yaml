@@ -103,9 +103,11 @@ freePlay:
     - { id: writes-succeed, expression: errors of quorum-client.add == 0, shows: No write fails. }
 
 card:
-  experiment: >-
-    Crash store-2, and Ann and Bob can still shop. Then crash store-4 too. One cart has only one replica left, so its
-    requests fail.
+  experiment:
+    - text: >-
+        Crash store-2, and Ann and Bob can still shop. Then crash store-4 too. One cart has only one replica left, so
+        its requests fail.
+      steps: [crash store-2 store-4]
 
 variants:
   - id: one-is-enough

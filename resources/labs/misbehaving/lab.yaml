@@ -79,9 +79,11 @@ freePlay:
       shows: No node stops.
 
 card:
-  experiment: >-
-    Let the program on bad throw an error. Only that node stops, and the pings go on. They fail only when you crash good
-    too.
+  experiment:
+    - text: >-
+        Let the program on bad throw an error. Only that node stops, and the pings go on. They fail only when you crash
+        good too.
+      steps: [ask bad "throw", crash good]
 
 variants:
   - id: loops

@@ -212,13 +212,19 @@ freePlay:
 
 card:
   experiment:
-    - >-
-      When the film is playing, crash chicago-door. The buffer shrinks, but the laptop switches to Ohio before it runs
-      out.
-    - Crash ohio-door too. Now the laptop gets no more of the film, which stops when the buffer is empty.
-    - >-
-      Restart both doors, and the film goes on. Then crash chicago-edge-1. Its door uses the other edge server, and the
-      film keeps playing.
+    - text: >-
+        When the film is playing, crash chicago-door. The buffer shrinks, but the laptop switches to Ohio before it runs
+        out.
+      steps: [crash chicago-door]
+    - text: Crash ohio-door too. Now the laptop gets no more of the film, which stops when the buffer is empty.
+      steps: [crash ohio-door]
+      needs: [crash chicago-door]
+    - text: >-
+        Restart both doors, and the film goes on. Then crash chicago-edge-1. Its door uses the other edge server, and
+        the film keeps playing.
+      steps: [restart *-door, crash chicago-edge-1]
+      needs: [crash *-door]
+  keywords: [Chicago, Netflix, video, film, streaming]
 
 variants:
   - id: no-failover

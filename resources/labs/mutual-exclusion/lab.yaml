@@ -80,6 +80,11 @@ freePlay:
       expression: answered 100% of mutex.wait within 10s
       shows: Every node that requests the resource gets it within 10 seconds.
 
+card:
+  experiment:
+    - text: Crash any node. The others cannot enter without its permission, until you restart it.
+      steps: [crash any 1 of node-*]
+
 variants:
   - id: never-defer
     title: Every request is granted immediately

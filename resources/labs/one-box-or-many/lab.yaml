@@ -117,9 +117,12 @@ freePlay:
 card:
   parameters: { increments: 1 }
   experiment:
-    - Crash worker-2, and the other workers take over its parts.
-    - Crash box. All its threads stop at once, and nothing takes over.
-    - Crash lead. The other workers are still up, but they get no more parts, so no sum finishes.
+    - text: Crash worker-2, and the other workers take over its parts.
+      steps: [crash worker-2]
+    - text: Crash box. All its threads stop at once, and nothing takes over.
+      steps: [crash box]
+    - text: Crash lead. The other workers are still up, but they get no more parts, so no sum finishes.
+      steps: [crash lead]
 
 variants:
   - id: no-atomics

@@ -217,11 +217,21 @@ freePlay:
 
 card:
   experiment:
-    - Start 400 tasks. Then choose Crash, and click the name of a rack. Other machines take over its tasks.
-    - >-
-      Write a text, and crash names-a. The other two machines that know the file names are a majority, so cat notes.txt
-      still works.
-    - Crash names-b too. Hundreds of machines are still up, but commands fail, because the file names have no majority.
+    - text: Start 400 tasks. Then choose Crash, and click the name of a rack. Other machines take over its tasks.
+      steps:
+        - ask laptop "*primes*"
+        - [crash @rack-a, crash @rack-b, crash @rack-c, crash @rack-d, crash @rack-e, crash @rack-f, crash @rack-g,
+          crash @rack-h, crash @rack-i, crash @rack-j]
+    - text: >-
+        Write a text, crash names-a, and type cat notes.txt. It still works, because the other two name servers are a
+        majority.
+      steps: [crash names-a, ask laptop "cat *notes.txt*"]
+      without: [crash names-*]
+    - text: >-
+        Crash names-b too. Hundreds of machines are still up, but commands fail, because the file names have no
+        majority.
+      steps: [crash names-b]
+      needs: [crash names-a]
 
 variants:
   - id: no-takeover

@@ -137,9 +137,20 @@ freePlay:
 
 card:
   experiment:
-    - Write a text, start a computation with &, and crash one of their machines. Can the user tell?
-    - Choose Crash, and click the name of a rack. The other two racks have copies, so cat notes.txt still works.
-    - Crash a second rack. Only one of the three machines that know the file names is left, so commands fail.
+    - text: Start a computation with &, and crash the machine that runs it. Can the user tell?
+      steps:
+        - [ask laptop "*&", ask laptop "*primes*"]
+        - crash any 1 of role:worker
+    - text: >-
+        Write a text. Then choose Crash, click the name of a rack, and type cat notes.txt. It still works, because the
+        other racks have copies.
+      steps:
+        - [crash @rack-a, crash @rack-b, crash @rack-c]
+        - ask laptop "cat *notes.txt*"
+    - text: Crash a second rack. Only one of the three machines that know the file names is left, so commands fail.
+      steps:
+        - [crash @rack-a, crash @rack-b, crash @rack-c]
+      needs: [crash any 1 of names-*]
 
 variants:
   - id: one-copy

@@ -94,9 +94,11 @@ freePlay:
 
 card:
   parameters: { proposes: on-request }
-  experiment: >-
-    Let Ann propose pizza. When it is chosen, crash Ann and one acceptor, and let Bob propose. He wants sushi, but which
-    value does he get?
+  experiment:
+    - text: >-
+        Let Ann propose pizza. When it is chosen, crash Ann and one acceptor, and let Bob propose. He wants sushi, but
+        which value does he get?
+      steps: [crash ann, crash any 1 of acceptor-*]
 
 variants:
   - id: own-value

@@ -71,8 +71,11 @@ freePlay:
       shows: Every ping is answered within 100 ms.
 
 card:
-  experiment: >-
-    Cut the link, and the pings fail. Repair it, and crash the server instead. The client cannot tell the difference.
+  experiment:
+    - text: >-
+        Cut the link, and the pings fail. Repair it, and crash the server instead. The client cannot tell the
+        difference.
+      steps: [cut client-1 server-1, crash server-1]
 
 variants:
   - id: lossy

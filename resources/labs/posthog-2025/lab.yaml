@@ -63,9 +63,11 @@ freePlay:
   experiment: Pause db for a second. Does it recover when it resumes?
 
 card:
-  experiment: >-
-    Right-click db and pause it. Repair it after a few seconds. The retries keep it overloaded, although the fault is
-    over.
+  experiment:
+    - text: >-
+        Right-click db and pause it. Repair it after a few seconds. The retries keep it overloaded, although the fault
+        is over.
+      steps: [pause db]
 
 variants:
   - id: longer-timeout

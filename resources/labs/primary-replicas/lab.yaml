@@ -89,9 +89,11 @@ freePlay:
 
 card:
   parameters: { acknowledge: primary }
-  experiment: >-
-    Use Partition to separate db-1 and shop from the rest. When there is a second primary, repair the fault. How many
-    acknowledged writes are lost?
+  experiment:
+    - text: >-
+        Use Partition to separate db-1 and shop from the rest. When there is a second primary, repair the fault. How
+        many acknowledged writes are lost?
+      steps: ["partition {db-1 shop} {*}"]
 
 variants:
   - id: asynchronous

@@ -113,9 +113,15 @@ freePlay:
 
 card:
   experiment:
-    - Cut the link between the two servers, and server-1 stays active.
-    - Cut the link from server-1 to the witness too. Now server-2 gets the majority, and takes over.
-    - Crash the witness. Neither server has a majority now, so no order is confirmed.
+    - text: Cut the link between the two servers, and server-1 stays active.
+      steps: [cut server-1 server-2]
+    - text: Cut the link from server-1 to the witness too. Now server-2 gets the majority, and takes over.
+      steps: [cut server-1 witness]
+      needs: [cut server-1 server-2]
+    - text: Crash the witness. Neither server has a majority now, so no order is confirmed.
+      steps: [crash witness]
+      needs: [cut server-1 server-2]
+  keywords: [quorum]
 
 variants:
   - id: no-third-vote

@@ -110,9 +110,14 @@ freePlay:
 
 card:
   experiment:
-    - When the job is about half done, crash the machine that runs it. Another one continues from the last checkpoint.
-    - Crash one of the three database servers. The other two are a majority, so jobs still finish.
-    - Crash a second database server, and submit a job. The machines cannot record it, so it fails.
+    - text: >-
+        When the job is about half done, crash the machine that runs it. Another one continues from the last checkpoint.
+      steps: [crash any 1 of machine-*]
+    - text: Crash one of the three database servers. The other two are a majority, so jobs still finish.
+      steps: [crash any 1 of db-*]
+    - text: Crash a second database server, and submit a job. The machines cannot record it, so it fails.
+      steps: [crash any 1 of db-*, ask laptop "run *"]
+      needs: [crash any 1 of db-*]
 
 variants:
   - id: dies-with-it

@@ -100,7 +100,9 @@ freePlay:
     - { title: Remove a shard, nodes: monitor, ask: remove }
 
 card:
-  experiment: Add a shard, and watch which keys move. Then crash shard B. Only the requests for its keys get no answer.
+  experiment:
+    - text: Add a shard, and watch which keys move. Then crash shard B. Only the requests for its keys get no answer.
+      steps: [crash b-*]
 
 variants:
   - id: no-replicas

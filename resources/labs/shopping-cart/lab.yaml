@@ -131,11 +131,15 @@ freePlay:
 card:
   parameters: { carts: memory, shoppers: 6 }
   experiment:
-    - Crash a web server that has carts in memory, and their items are lost.
-    - >-
-      Press “Show why”, and try the fix. Or crash a database server. No shopper notices, because the carts are not
-      there.
-    - Crash door. The other web servers are still up, but no shopper reaches them.
+    - text: Crash a web server that has carts in memory, and their items are lost.
+      steps: [crash any 1 of web-*]
+    - text: >-
+        Press “Show why”, and try the fix. Or crash a database server. No shopper notices, because the carts are not
+        there.
+      steps: [crash any 1 of db-*]
+    - text: Crash door. The other web servers are still up, but no shopper reaches them.
+      steps: [crash door]
+  keywords: [stateless, stateful]
 
 variants:
   - id: in-memory

@@ -73,7 +73,9 @@ freePlay:
   experiment: Crash the cache, and restart it. Does it fill again?
 
 card:
-  experiment: Crash the cache, and repair it. It comes back empty, and the database is too overloaded to fill it again.
+  experiment:
+    - text: Crash the cache, and repair it. It comes back empty, and the database is too overloaded to fill it again.
+      steps: [crash cache]
 
 variants:
   - id: throttled

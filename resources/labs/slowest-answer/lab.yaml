@@ -73,11 +73,15 @@ freePlay:
 
 card:
   experiment:
-    - Crash server-1, and server-2 answers for it.
-    - Crash server-2 as well. One part is now missing, so every search fails.
+    - text: Crash server-1, and server-2 answers for it.
+      steps: [crash server-1]
+    - text: Crash server-2 as well. One part is now missing, so every search fails.
+      steps: [crash server-2]
+      needs: [crash server-1]
     - text: >-
         Restart both servers. Then crash server-1 and server-3. They are not neighbours, so the searches still succeed.
-      faults: 2
+      steps: [restart server-1 server-2, crash server-1 server-3]
+      needs: [crash server-1 server-2]
 
 variants:
   - id: no-second-request

@@ -65,8 +65,11 @@ freePlay:
   experiment: Pause home-page. The web servers could still answer, but do they get any visitors?
 
 card:
-  experiment: >-
-    Crash home-page, which the health checks depend on. The web servers are still running, but do they get any visitors?
+  experiment:
+    - text: >-
+        Crash home-page, which the health checks depend on. The web servers are still running, but do they get any
+        visitors?
+      steps: [crash home-page]
 
 variants:
   - id: no-health-check

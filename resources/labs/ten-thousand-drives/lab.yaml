@@ -337,11 +337,14 @@ freePlay:
 
 card:
   experiment:
-    - >-
-      Crash a storage node. After about eight simulated minutes, the coordinator gives it up, and the others rebuild its
-      replicas.
-    - Crash all of Texas. Every piece of data has replicas in other regions, so nothing is lost.
-    - Crash the coordinator. The data stays on the drives, but no new repairs begin.
+    - text: >-
+        Crash a storage node. After about eight simulated minutes, the coordinator gives it up, and the others rebuild
+        its replicas.
+      steps: [crash any 1 of *-*-*]
+    - text: Crash all of Texas. Every piece of data has replicas in other regions, so nothing is lost.
+      steps: [crash @texas]
+    - text: Crash the coordinator. The data stays on the drives, but no new repairs begin.
+      steps: [crash coordinator]
 
 variants:
   - id: one-copy

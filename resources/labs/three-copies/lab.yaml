@@ -217,11 +217,17 @@ freePlay:
 
 card:
   experiment:
-    - >-
-      When the photo has been saved, crash Texas. The photo still opens, and the other regions replace the missing
-      copies.
-    - Crash Ireland too. The photo still opens, from the copies in Tokyo.
-    - Crash Tokyo. Now no copy is left, so the photo does not open until you restart a region.
+    - text: >-
+        When the photo has been saved, crash Texas. The photo still opens, and the other regions replace the missing
+        copies.
+      steps: [crash @texas]
+    - text: Crash Ireland too. The photo still opens, from the copies in Tokyo.
+      steps: [crash @ireland]
+      needs: [crash @texas]
+    - text: Crash Tokyo. Now no copy is left, so the photo does not open until you restart a region.
+      steps: [crash @tokyo]
+      needs: [crash @texas @ireland]
+  keywords: [HDFS, Hadoop]
 
 variants:
   - id: one-copy

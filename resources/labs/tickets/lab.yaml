@@ -70,8 +70,9 @@ freePlay:
 
 card:
   parameters: { storage: memory }
-  experiment: >-
-    The server keeps its count only in memory. Crash it and repair it, and it hands out the same tickets again.
+  experiment:
+    - text: The server keeps its count only in memory. Crash it and repair it, and it hands out the same tickets again.
+      steps: [crash server]
 
 variants:
   - id: in-memory

@@ -102,9 +102,11 @@ freePlay:
 
 card:
   parameters: { timeout: 5s, yesRatio: 1 }
-  experiment: >-
-    Crash participant-3. When the other two say "prepared", crash the coordinator. They have voted yes and may not
-    decide alone, so they stay blocked.
+  experiment:
+    - text: >-
+        Crash participant-3. When the other two say "prepared", crash the coordinator. They have voted yes and may not
+        decide alone, so they stay blocked.
+      steps: [crash participant-3 coordinator]
 
 variants:
   - id: coordinator-gone

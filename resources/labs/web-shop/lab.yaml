@@ -127,6 +127,11 @@ freePlay:
     - { title: Add a poison message, nodes: orders, ask: poison }
   keepChecks: [served, fresh, no-lost-order, paid-once]
 
+card:
+  experiment:
+    - text: Crash reviews, and watch the pools fill and the breakers open. Does any visit fail?
+      steps: [crash reviews]
+
 variants:
   - id: no-limits
     title: No limit on the pools, and no breakers

@@ -85,10 +85,12 @@ freePlay:
 card:
   parameters: { stamp: wall, offset: 30s, period: 1min }
   experiment:
-    - >-
-      B's clock is 30 seconds ahead. Select B and write the note, then do the same at A. A's write is newer, but it is
-      lost. Then use Clock to set B right.
-    - Write the note at A again. Even if all clocks are right, it is lost until the time on B's write has come.
+    - text: >-
+        B's clock is 30 seconds ahead. Select B and write the note, then do the same at A. A's write is newer, but it is
+        lost. Then use Clock to set B right.
+      steps: [ask B "*", ask A "*", clock B -30s]
+    - text: Write the note at A again. Even if all clocks are right, it is lost until the time on B's write has come.
+      steps: [ask A "*"]
 
 variants:
   - id: wall-clock

@@ -51,8 +51,10 @@ export const labSummary = z.strictObject({
 	place: z.int().nullable(),
 	/** Set for a lab from the user's library. */
 	isOwn: z.literal(true).optional(),
-	/** The titles and keywords of its services, for the search. */
+	/** Those of its card, for the search. */
 	keywords: list(text(256), 1_000),
+	/** The titles and keywords of its services, for the search. */
+	serviceKeywords: list(text(256), 1_000),
 	/** Without switches. */
 	nodeCount: count,
 	/** The cluster with default parameters. */

@@ -16,6 +16,8 @@ const previousAssignmentVersion = 13;
 const unixIds: readonly string[] = ["one-computer", "one-computer-500", "many-machines", "bring-the-work"];
 /** Release 0.8.0 has this shell too, but its runs cannot be repeated for marking. */
 const unixShell = /\bunix["']?:/;
+/** An experiment's `steps`, and the card's `fix` and `keywords`. */
+const newestLabKeys = /^ {4,6}(- )?steps: *(\[|$)|\btext:.*\bsteps:|^ {2}(fix: *(\{|$)|keywords:)/m;
 /** The keys and values of lab files that 0.8.0 added. They are matched in the text, so that no lab has to be compiled. */
 const newLabFeatures: readonly RegExp[] = [
 	// Of a group of nodes, in block and flow style, and of the card. Services have older settings with these names.
@@ -40,7 +42,7 @@ const latestOf = (needed: readonly Release[]): Release => releases.findLast((eac
 
 function releaseForLab(labText: string): Release {
 	const withoutComments = detachFiles(labText).text.replaceAll(/(^|\s)#.*/g, "");
-	if (unixShell.test(withoutComments)) return "0.9.0";
+	if (unixShell.test(withoutComments) || newestLabKeys.test(withoutComments)) return "0.9.0";
 	return newLabFeatures.some((feature) => feature.test(withoutComments)) ? "0.8.0" : null;
 }
 

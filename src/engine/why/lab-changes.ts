@@ -33,7 +33,7 @@ export interface LabChange extends Pick<Remedy, "setting" | "condition"> {
 	readonly isReverting?: boolean;
 	/** It changes only the load, which avoids the failure and leaves its cause. */
 	readonly isWorkload?: boolean;
-	/** It is a variant that `fixes` a check. */
+	/** It is the card's `fix`, or a variant that `fixes` a check. */
 	readonly isOwnFix?: boolean;
 	/** Set if it was made from the lab's options. */
 	readonly options?: Pick<Fix, "variant" | "parameters">;
@@ -166,11 +166,17 @@ function* revertingChanges(services: ServiceTables, plan: Plan, labText: string)
 	yield { setting: `without ${undone}`, condition: `Without ${undone}`, plan: unchanged, kind: "combined", options };
 }
 
-/** The settings of each variant that is meant to fix a check, such as the operators' fix of a real outage. */
+/** The settings of the card's fix, and of each variant that is meant to fix a check, as in a real outage. */
 function* fixingChanges(services: ServiceTables, plan: Plan, labText: string): Generator<LabChange> {
 	if (plan.variant !== "") return;
 	const overrides = recoverOverrides(services, plan, labText);
-	const { parameters: declared, variants } = describeLab(labText);
+	const { parameters: declared, variants, cardFix } = describeLab(labText);
+	if (cardFix !== undefined && plan.freePlay !== undefined) {
+		const options = { variant: "", parameters: { ...overrides.parameters, ...cardFix } };
+		const goal = compileLabText(services, labText, { ...overrides, ...options });
+		const change = settingChange(plan, editsTowards(services, { plan, goal }));
+		yield { ...change, plan: goal, kind: "single", isOwnFix: true, options };
+	}
 	for (const { id, values } of variants.filter(({ fixes }) => fixes !== undefined)) {
 		// The user's value would hide the one that the fix sets.
 		const isSet = (name: string): boolean =>

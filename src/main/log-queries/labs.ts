@@ -48,7 +48,7 @@ export function listLabs(
 ): CallReply<"labs.list"> {
 	const summariseLab = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
-		const { title, shows, durationUs, freePlaySpeed, cardValues, topic, place } = description;
+		const { title, shows, durationUs, freePlaySpeed, cardValues, topic, place, keywords = [] } = description;
 		const cluster = buildClusterThumbnail(plan, summaries);
 		const nodeCount = plan.nodes.length;
 		return {
@@ -60,7 +60,8 @@ export function listLabs(
 			...(cardValues && { cardValues }),
 			topic,
 			place,
-			keywords: keywordsOf(plan),
+			keywords,
+			serviceKeywords: keywordsOf(plan),
 			nodeCount,
 			cluster,
 		};

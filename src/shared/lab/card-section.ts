@@ -11,10 +11,15 @@ import type { FileSource, LabSource } from "./source.ts";
 export type CardValues = { readonly [name: string]: string };
 
 /** Reports unknown parameters and invalid values. */
-export function readCardValues(source: LabSource, { card }: LabSections, { parameters }: LabHead): CardValues {
-	const given = card.parameters ?? {};
+export function readCardValues(
+	source: LabSource,
+	{ card }: LabSections,
+	{ parameters }: LabHead,
+	key: "parameters" | "fix" = "parameters",
+): CardValues {
+	const given = card[key] ?? {};
 	const names = Object.keys(given).map(normaliseDashes);
-	const values = resolveVariantValues(source, parameters.entries, given, ["card", "parameters"]);
+	const values = resolveVariantValues(source, parameters.entries, given, ["card", key]);
 	const chosen = [...values].filter(([name]) => findIgnoringCase(name, names) !== undefined);
 	return Object.fromEntries(chosen.map(([name, value]) => [name, String(value)]));
 }

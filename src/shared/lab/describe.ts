@@ -30,6 +30,10 @@ export interface LabDescription {
 	readonly freePlayValues: ParameterValues;
 	/** The parameters with which its card starts free play, if there are any. */
 	readonly cardValues?: CardValues;
+	/** The parameters that its card suggests as a fix. */
+	readonly cardFix?: CardValues;
+	/** Those of its card. */
+	readonly keywords?: readonly string[];
 	/** Absent if the lab has no `search` section. */
 	readonly search?: LabSearch;
 	/** Set if the lab has a `design` section. */
@@ -53,7 +57,7 @@ export function describeSections(
 	parameters: readonly Entry<ParameterFile>[],
 	resolveVariantValues: (variant: Entry<VariantFile>) => VariantValues,
 ): LabDescription {
-	const { head, checks, variants, search, incident } = sections;
+	const { head, checks, variants, search, incident, card } = sections;
 	return {
 		id: head.id,
 		title: head.title,
@@ -70,6 +74,7 @@ export function describeSections(
 		}),
 		freePlaySpeed: freePlaySpeed(sections),
 		freePlayValues: (sections.freePlay.parameters ?? {}) as ParameterValues,
+		...(card.keywords && { keywords: card.keywords }),
 		...(search === undefined ? {} : { search }),
 		...(sections.design !== undefined && { isDesignTask: true }),
 		...(incident && { incident }),

@@ -3,16 +3,16 @@ import { allMilli, type Check } from "../check/check.ts";
 import { parseCheck } from "../check/check-grammar.ts";
 import { selectNodes } from "../check/check-nodes.ts";
 import { required } from "../errors.ts";
-import { type Experiment, type FreePlayAction, type FreePlayPlan, freePlayLimits } from "../plan/free-play.ts";
+import { type FreePlayAction, type FreePlayPlan, freePlayLimits } from "../plan/free-play.ts";
 import type { CheckPlan, Plan } from "../plan/plan.ts";
 import { GrammarError } from "../text/scanner.ts";
+import { readExperiments } from "./experiments.ts";
 import { type LabSections, toEntries } from "./sections.ts";
 import { runsWith } from "./service-needs.ts";
 import type { ServiceInfo } from "./services.ts";
 import type { Entry } from "./shape.ts";
-import type { LabSource } from "./source.ts";
+import type { FileSource, LabSource } from "./source.ts";
 
-const defaultExperiment = "Crash a node or cut a link, and watch what the others do.";
 const defaultPauseAfterUs = 600_000_000;
 
 /** A lab that is longer than the default limit would show nothing in real time. */
@@ -73,23 +73,15 @@ function readActions(source: LabSource, { freePlay }: LabSections, plan: Plan): 
 	});
 }
 
-function readExperiments({ freePlay, card }: LabSections, usesCard: boolean): string | readonly Experiment[] {
-	const written = (usesCard ? card.experiment : undefined) ?? freePlay.experiment ?? defaultExperiment;
-	if (typeof written === "string") return written;
-	return written.map((item) =>
-		typeof item === "string" ? { text: item, faults: 1 } : { text: item.text, faults: item.faults ?? 1 },
-	);
-}
-
 export function planFreePlay(
-	source: LabSource,
+	source: FileSource,
 	sections: LabSections,
 	{ plan, isFromCard }: { readonly plan: Plan; readonly isFromCard: boolean },
 	services: readonly ServiceInfo[],
 ): Pick<Plan, "freePlay" | "experiments"> {
 	const { freePlay, card, head } = sections;
 	// A variant can change anything that the card's suggestions rely on.
-	const experiments = readExperiments(sections, isFromCard && plan.variant === "");
+	const experiments = readExperiments(source, sections, { plan, usesCard: isFromCard && plan.variant === "" });
 	const isSingle = typeof experiments === "string";
 	return {
 		freePlay: {

@@ -19,8 +19,14 @@ export interface FreePlayAction {
 /** One of the suggestions that Try this makes in turn. */
 export interface Experiment {
 	readonly text: string;
-	/** The next one is offered when the user has caused this many more faults. */
+	/** Without `steps`, the next one is offered when the user has caused this many more faults. */
 	readonly faults: number;
+	/** What the user is asked to do, each step with its alternatives. See `step-pattern.ts`. */
+	readonly steps?: readonly (readonly string[])[];
+	/** The faults of earlier experiments that must still be active. */
+	readonly needs?: readonly string[];
+	/** The faults of earlier experiments that must have been repaired. */
+	readonly without?: readonly string[];
 }
 
 export interface FreePlayPlan {

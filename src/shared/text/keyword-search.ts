@@ -8,6 +8,8 @@ export interface Searchable {
 	readonly keywords?: readonly string[] | undefined;
 	/** Further terms or sentences, in which a match counts least. */
 	readonly mentions?: readonly string[] | undefined;
+	/** It comes before all other items if the query is exactly its title or one of its keywords. */
+	readonly isPreferred?: true;
 }
 
 export interface SearchHit<Item> {
@@ -16,7 +18,7 @@ export interface SearchHit<Item> {
 	readonly reason: { readonly field: "keywords" | "mentions"; readonly text: string } | undefined;
 }
 
-type Field = keyof Searchable;
+type Field = Exclude<keyof Searchable, "isPreferred">;
 type Extent = "whole" | "prefix";
 interface Match {
 	readonly rank: number;
@@ -61,8 +63,20 @@ const initialsOf = (text: string): string =>
 		.map((word) => word[0])
 		.join("");
 
+/** These precede `ranking`. */
+const exactRanks = { preferredTitle: -3, preferredKeyword: -2, title: -1 };
+
+function findExactMatch({ title, keywords, isPreferred }: Searchable, query: string): Match | undefined {
+	const isQuery = (text: string): boolean => wordsOf(text).join("") === query;
+	if (isQuery(title))
+		return { rank: isPreferred ? exactRanks.preferredTitle : exactRanks.title, field: "title", text: title };
+	const text = isPreferred && keywords?.find(isQuery);
+	return text === undefined ? undefined : { rank: exactRanks.preferredKeyword, field: "keywords", text };
+}
+
 function findMatch(item: Searchable, query: string): Match | undefined {
-	if (wordsOf(item.title).join("") === query) return { rank: -1, field: "title", text: item.title };
+	const exact = findExactMatch(item, query);
+	if (exact !== undefined) return exact;
 	const isMentioned = (): boolean => item.mentions?.some((text) => contains(text, query, "whole")) === true;
 	for (const [rank, [field, extent]] of ranking.entries()) {
 		const phrases = [item[field] ?? []].flat();
@@ -82,7 +96,7 @@ function findScatteredMatch(item: Searchable, words: readonly string[]): Match |
 	const [worst] = matches;
 	if (worst === undefined || matches.length < words.length) return undefined;
 	const hidden = matches.find(({ field }) => field === "keywords" || field === "mentions");
-	return { ...(hidden ?? worst), rank: worst.rank + ranking.length + 1 };
+	return { ...(hidden ?? worst), rank: worst.rank + ranking.length - exactRanks.preferredTitle };
 }
 
 const isWhole = ({ rank }: Match): boolean => ranking[rank]?.[1] !== "prefix";

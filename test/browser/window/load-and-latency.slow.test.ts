@@ -46,7 +46,7 @@ test("the card of front-door is overloaded with the slider, and cured with its s
 	await click(0);
 	await dragToEnd(sliderOf("Visitors"));
 	await expectValue("Visitors", /^300 a second$/);
-	await suggestion(/click spare servers/).waitFor();
+	await suggestion(/Add a server/).waitFor();
 	await status(/^Partly working/).waitFor();
 	for (const spare of [7, 8, 9, 10, 11]) await click(spare);
 	await status(/^Working/).waitFor();
@@ -60,7 +60,7 @@ test("several key presses are one command, and Undo takes back the value and the
 	await click(0);
 	await sliderOf("Visitors").focus();
 	for (const key of ["End", "ArrowLeft", "ArrowLeft", "Enter"]) await driver.page.keyboard.press(key);
-	await suggestion(/click spare servers/).waitFor();
+	await suggestion(/Add a server/).waitFor();
 	await expectValue("Visitors", /^260 /);
 	await driver.button("Undo").click();
 	await suggestion(/Click the crowd/).waitFor();

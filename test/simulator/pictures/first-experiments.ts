@@ -136,7 +136,7 @@ export const firstExperiments: { readonly [lab: string]: FirstExperiment } = {
 		effects: ["requests to ohio-door from laptop >= 1", "facts player.stall of laptop == 0 after 9s"],
 	},
 	"mutual-exclusion": {
-		commands: ["3s crash node-2", "8s restart node-2"],
+		commands: ["3s crash node-2", "8s restart node-*"],
 		seconds: [2.9, 7],
 		effects: ["throughput of mutex.wait == 0 between 4s and 8s", "throughput of mutex.wait > 0 after 8s"],
 		doneSeconds: 12,

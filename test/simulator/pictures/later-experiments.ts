@@ -1,7 +1,7 @@
 /** The second and third experiments of Try this as data. Each continues the run of those before it. */
 
 export interface LaterExperiment {
-	/** As in a scenario. The first has those of the first experiment too. */
+	/** As in a scenario. If a step leaves a choice, they have one of its targets, and the test tries all. */
 	readonly commands: readonly string[];
 	/** When its effects are evaluated, and the next one begins. */
 	readonly seconds: number;
@@ -23,11 +23,11 @@ const step = (commands: readonly string[], seconds: number, ...effects: readonly
 
 export const experimentSeries: { readonly [lab: string]: ExperimentSeries } = {
 	"budget-pdf": {
-		first: ["6s crash texas-1"],
+		first: ["6s crash leader of *-1"],
 		later: [
 			step(["12s crash tokyo-1"], 24, "throughput of shell.open == 0 after 13s", "errors at laptop >= 1 after 13s"),
 			step(
-				["24s restart texas-1 tokyo-1", "36s cut laptop texas-1"],
+				["24s restart *-1", "36s cut laptop texas-1"],
 				48,
 				"throughput of shell.open > 0 between 24s and 36s",
 				"throughput of shell.open > 0 after 37s",
@@ -76,7 +76,7 @@ export const experimentSeries: { readonly [lab: string]: ExperimentSeries } = {
 		later: [
 			step(["8s crash leader of server-*"], 14, "facts raft.server with role=leader >= 1 after 8s"),
 			step(
-				["14s crash leader of server-*", "20s restart server-*"],
+				["14s crash server-1", "20s restart server-*"],
 				28,
 				"facts raft.server with role=leader == 0 between 14100ms and 20s",
 				"throughput of store-load.request == 0 between 14500ms and 20s",
@@ -110,27 +110,27 @@ export const experimentSeries: { readonly [lab: string]: ExperimentSeries } = {
 		],
 	},
 	"one-computer": {
-		first: ['4s ask laptop "echo milk >> notes.txt"', "6s crash a1"],
+		first: ['4s ask laptop "primes 1000000 &"', "6s crash a1"],
 		later: [
 			step(
-				["8s crash @rack-b", '9s ask laptop "cat notes.txt"'],
-				20,
-				"throughput of shell.command > 0 after 9s",
+				['8s ask laptop "echo milk >> notes.txt"', "12s crash @rack-b", '13s ask laptop "cat notes.txt"'],
+				34,
+				"throughput of shell.command > 0 after 13s",
 				"errors of shell.command == 0",
 			),
-			step(["20s crash @rack-c", '21s ask laptop "cat notes.txt"'], 45, "errors of shell.command >= 1"),
+			step(["34s crash @rack-c", '35s ask laptop "cat notes.txt"'], 58, "errors of shell.command >= 1"),
 		],
 	},
 	"one-computer-500": {
-		first: ["4s crash @rack-e"],
+		first: ['4s ask laptop "primes 200000000 -j 400 &"', "6s crash @rack-e"],
 		later: [
 			step(
-				['6s ask laptop "echo milk >> notes.txt"', "9s crash names-a", '10s ask laptop "cat notes.txt"'],
-				17,
-				"throughput of shell.command > 0 after 10s",
+				['9s ask laptop "echo milk >> notes.txt"', "14s crash names-a", '15s ask laptop "cat notes.txt"'],
+				24,
+				"throughput of shell.command > 0 after 15s",
 				"errors of shell.command == 0",
 			),
-			step(["17s crash names-b", '18s ask laptop "cat notes.txt"'], 40, "errors of shell.command >= 1"),
+			step(["24s crash names-b", '25s ask laptop "cat notes.txt"'], 47, "errors of shell.command >= 1"),
 		],
 	},
 	"quorum-of-three": {
@@ -204,7 +204,7 @@ export const experimentSeries: { readonly [lab: string]: ExperimentSeries } = {
 		],
 	},
 	"which-came-first": {
-		first: ['2s ask B "write hello"', "4s clock B -30s"],
-		later: [step(['6s ask A "write again"'], 8, "not holds clock.noUpdateLost")],
+		first: ['2s ask B "write hello"', '3s ask A "write hello"', "4s clock B -30s"],
+		later: [step(['6s ask A "write again"'], 8, "highest clock.discarded >= 1 after 6s")],
 	},
 };

@@ -27,20 +27,41 @@ const find = (query: string, among = entries): readonly string[] =>
 
 test.each([
 	["transparency", ["lesson many-machines", "lesson who-has-my-file"], "lab budget-pdf"],
-	["HDFS", ["lesson files-on-cheap-drives"], "lab three-copies"],
+	["HDFS", ["lab three-copies", "lesson files-on-cheap-drives"], "lab three-copies"],
 	["CDN", ["lesson film-goes-on", "lesson caches"], "lab movie-night"],
 	["CAP", ["lesson leaderless", "lesson consistency"], "lab leaderless"],
 	["cap", ["lesson leaderless", "lesson consistency"], "lesson fifty-servers"],
 	["RPC", ["lesson remote-calls"], "lesson lost-messages"],
 	["2PC", ["lesson commit"], "lab two-phase-commit"],
-	["Paxos", ["lesson paxos"], "lab two-phase-commit"],
+	["Paxos", ["lab paxos", "lesson paxos"], "lab two-phase-commit"],
 	["vector clock", ["lesson vector-clocks"], "lesson causal-order"],
-	["split brain", ["lesson split-brain", "lab split-brain"], "design design-failover"],
+	["split brain", ["lab split-brain", "lesson split-brain"], "design design-failover"],
 	["lamport clock", ["exercise exercise-lamport-clocks"], "lesson which-event-came-first"],
 	["exam", ["practice review"], "practice review"],
 ])("a search for %s finds %j first, and also %s", (query, first, other) => {
 	expect(find(query).slice(0, first.length)).toEqual(first);
 	expect(find(query)).toContain(other);
+});
+
+test.each([
+	["Chicago", "movie-night"],
+	["Netflix", "movie-night"],
+	["video", "movie-night"],
+	["balancer", "front-door"],
+	["HDFS", "three-copies"],
+	["split brain", "split-brain"],
+	["quorum", "quorum-of-three"],
+	["stateless", "shopping-cart"],
+	["budget", "budget-pdf"],
+])("the chapter's word %s finds the lab %s first, on both pages", (query, lab) => {
+	expect(find(query)[0]).toBe(`lab ${lab}`);
+	expect(findLabs(listings.labs, query)[0]?.labs[0]?.id).toBe(lab);
+});
+
+test("a search for a lab's title lists that lab before everything else", () => {
+	const firstIds = listings.labs.map(({ title }) => find(title)[0]?.replace(/^(lab|outage) /, ""));
+	expect(firstIds).toEqual(listings.labs.map(({ id }) => id));
+	expect(listings.labs.filter(({ title }) => !/^(lab|outage) /.test(find(title)[0] ?? ""))).toEqual([]);
 });
 
 test.each(["skew", "clock skew"])("a search for %s finds the labs in which a clock matters", (query) => {

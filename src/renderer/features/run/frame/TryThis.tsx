@@ -1,6 +1,6 @@
 /** The invitation of free play: the experiment that fits what the user has done, and the lab's own actions. */
 import { Play, X, Zap } from "lucide-react";
-import type { MouseEvent, ReactElement } from "react";
+import { type MouseEvent, type ReactElement, useEffect } from "react";
 import type { FreePlayAction, FreePlayPlan } from "../../../../shared/plan/free-play.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { focusWorkplace } from "../../../parts/focus.ts";
@@ -15,6 +15,8 @@ import { LabLinks } from "../panels/LabLinks.tsx";
 import { countUserFaults, experimentAfter } from "../state/experiments.ts";
 import { accountFeedOf } from "../state/feeds/turning-point-feed.ts";
 import { listedUs } from "../state/run-state.ts";
+import type { Offer } from "./experiment-steps.ts";
+import { offerFeedOf } from "./offer-feed.ts";
 
 const labels = strings.freePlay;
 
@@ -54,7 +56,21 @@ function Advice({ freePlay: { experiment, pauseAfterUs } }: { readonly freePlay:
 	return isDismissed ? null : <Suggestion onlyExperiment={experiment} />;
 }
 
-/** A single experiment, or that of a lesson, can have several steps, so it stays until the user closes it. */
+/** Null until it is known. */
+function useOffer(faultCount: number): Offer | null {
+	const run = useRun();
+	const { experiments } = run.plan;
+	const hasSteps = experiments?.[0]?.steps !== undefined;
+	const feed = offerFeedOf(run);
+	useEffect(() => (hasSteps ? feed.start() : undefined), [feed, hasSteps]);
+	const offer = useStore(feed.store, (state) => state.offer);
+	const isUntouched = useRunState(({ listed }) => (listed?.view.commandsApplied ?? 0) === 0);
+	if (hasSteps && !isUntouched) return offer;
+	const index = experiments === undefined || hasSteps ? 0 : experimentAfter(faultCount, experiments);
+	return index === null ? { kind: "allTried" } : { kind: "experiment", index };
+}
+
+/** A lesson's experiment, or a lab's only text, stays until the user closes it. */
 function Suggestion({ onlyExperiment }: { readonly onlyExperiment: string }): ReactElement {
 	const run = useRun();
 	const lessonExperiment = useRunState((state) => state.lessonExperiment);
@@ -62,8 +78,7 @@ function Suggestion({ onlyExperiment }: { readonly onlyExperiment: string }): Re
 	const faultCount = useRunState((state) =>
 		countUserFaults({ faults, nodes: state.listed?.view.nodes ?? [], atUs: listedUs(state) }),
 	);
-	const { experiments } = run.plan;
-	const index = experiments === undefined || lessonExperiment !== null ? 0 : experimentAfter(faultCount, experiments);
+	const offer = useOffer(faultCount);
 	const close = (): void => {
 		focusWorkplace();
 		run.panels.setExperimentDismissed(true);
@@ -73,18 +88,31 @@ function Suggestion({ onlyExperiment }: { readonly onlyExperiment: string }): Re
 			<span className={faultCount === 0 ? "free-play-close is-quiet" : "free-play-close"}>
 				<IconButton icon={X} label={labels.dismiss} hasTooltip onClick={close} />
 			</span>
-			{index === null ? (
-				<p className="soft">{labels.allTried}</p>
-			) : (
+			{lessonExperiment !== null && (
 				<>
-					<h2 title={labels.about}>{index === 0 ? labels.tryThis : labels.tryNext}</h2>{" "}
-					{lessonExperiment === null ? (
-						<p>{experiments?.[index]?.text ?? onlyExperiment}</p>
-					) : (
-						<Markdown text={lessonExperiment} headingLevel={3} code={(name) => name} />
-					)}
+					<h2 title={labels.about}>{labels.tryThis}</h2>{" "}
+					<Markdown text={lessonExperiment} headingLevel={3} code={(name) => name} />
 				</>
 			)}
+			{lessonExperiment === null && offer !== null && <OfferText offer={offer} onlyExperiment={onlyExperiment} />}
+		</>
+	);
+}
+
+function OfferText({
+	offer,
+	onlyExperiment,
+}: {
+	readonly offer: Offer;
+	readonly onlyExperiment: string;
+}): ReactElement {
+	const { experiments } = useRun().plan;
+	if (offer.kind === "allTried") return <p className="soft">{labels.allTried}</p>;
+	if (offer.kind === "withheld") return <p className="soft">{labels.withheld(offer.fault.text)}</p>;
+	return (
+		<>
+			<h2 title={labels.about}>{offer.index === 0 ? labels.tryThis : labels.tryNext}</h2>{" "}
+			<p>{experiments?.[offer.index]?.text ?? onlyExperiment}</p>
 		</>
 	);
 }

@@ -1,4 +1,4 @@
-/** Decides which of a lab's experiments Try this offers, from the user's faults up to the displayed time. Pure. */
+/** Decides which experiment Try this offers if a lab gives them no steps, from the number of the user's faults. Pure. */
 import type { NodeView } from "../../../../shared/events/snapshot.ts";
 import type { FaultPeriod } from "../../../../shared/health/health.ts";
 import type { Experiment } from "../../../../shared/plan/free-play.ts";

@@ -24,6 +24,7 @@ export const freePlayStrings = {
 	tryThis: "Try this",
 	tryNext: "Try this next",
 	allTried: "That was the last suggestion. Watch what happens, then repair the faults or try your own.",
+	withheld: (fault: string) => `${fault}. When you have repaired that, the suggestions will continue.`,
 	dismiss: "Dismiss the suggestion",
 	showSuggestion: "Show the suggestion",
 	paused: (us: number) => `Paused, because you have done nothing for ${formatShortDuration(us)} of simulation time.`,

@@ -27,15 +27,17 @@ export interface Entry extends Searchable {
 export const kindOfLesson = ({ isExercise, isDesign }: LessonListing): "lesson" | "exercise" | "design" =>
 	isDesign ? "design" : isExercise ? "exercise" : "lesson";
 
-const labEntry = ({ id, title, shows, topic, keywords, isOwn }: LabSummary): Entry => ({
+const labEntry = ({ id, title, shows, topic, keywords, serviceKeywords, isOwn }: LabSummary): Entry => ({
 	kind: topic === "real-outages" ? "outage" : "lab",
 	id,
 	position: 0,
 	isOwn,
 	title,
 	summary: shows,
+	keywords,
+	isPreferred: true,
 	// A service's keywords also describe the labs that use it only in passing.
-	mentions: [...keywords, id, strings.start.topics[topic ?? "others"].title],
+	mentions: [...serviceKeywords, id, strings.start.topics[topic ?? "others"].title],
 });
 
 /** The matching labs by topic, with the best match first. An empty query keeps all, in their usual order. */

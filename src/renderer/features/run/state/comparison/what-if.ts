@@ -10,6 +10,7 @@ import { type CommandChange, carryOver, targetNames } from "../../../../../share
 import { descriptors } from "../../../../../shared/command/command.ts";
 import { subtractCommands } from "../../../../../shared/command/command-differences.ts";
 import { targetsOf } from "../../../../../shared/command/command-resolution.ts";
+import { nodeName } from "../../../../../shared/command/command-targets.ts";
 import { parseLoggedRule } from "../../../../../shared/command/logged-command.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { parseRefusal } from "../../../../../shared/events/recorded-texts.ts";
@@ -19,6 +20,7 @@ import { ignoreEndedRun } from "../../../../state/ignore-rejection.ts";
 import { Store, until } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import type { SentCommand } from "../commands/run-commands.ts";
+import { readLeaders } from "../feeds/leaders.ts";
 import type { RunController } from "../run-controller.ts";
 import { mapPair, type Pair } from "./run-differences.ts";
 
@@ -134,7 +136,7 @@ export class WhatIf {
 		const template = parseLoggedRule(line, from)?.template;
 		if (template === undefined || descriptors[template.kind].inverse === null) return [];
 		if (atUs === 0 || !roleResolver.publishesLeadership(from)) return [];
-		const [before, now] = await Promise.all(mapPair(this.#runs, (run) => readLeaders(run, atUs - 1, signal)));
+		const [before, now] = await Promise.all(mapPair(this.#runs, (run) => readLeaderNames(run, atUs - 1, signal)));
 		if (before === undefined || now === undefined || before.join() === now.join()) return [];
 		const groups = "groups" in template ? template.groups : [targetsOf(template)];
 		const [aimedAt = []] = groups.map((group) => targetNames(group, from)).sort((a, b) => a.length - b.length);
@@ -166,19 +168,12 @@ export class WhatIf {
 	}
 }
 
-async function readLeaders(
+async function readLeaderNames(
 	run: RunController,
 	atUs: number,
 	signal: AbortSignal,
 ): Promise<readonly string[] | undefined> {
-	const { plan } = run;
-	const [facts, state] = await Promise.all([
-		run.queryLog("log.facts", { atUs, names: roleResolver.factNameIndexes(plan) }, signal),
-		run.queryLog("log.view", { atUs }, signal),
-	]);
-	if (facts === undefined || state === undefined) return undefined;
-	const { leaders } = roleResolver.resolve(plan, facts.entries, state.view.nodes);
-	return plan.nodes.filter((_, node) => leaders.has(node)).map(({ name }) => name);
+	return (await readLeaders(run, atUs, signal))?.map((node) => nodeName(node, run.plan));
 }
 
 function describeChange(change: CommandChange): string {
