@@ -88,6 +88,8 @@ export const drawingLabels = {
 			moved: "process moved",
 			copied: "block copied",
 			result: "results",
+			shuffle: "shuffle",
+			takenOver: "taken over",
 			command: "last command",
 		},
 	},

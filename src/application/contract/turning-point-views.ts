@@ -103,6 +103,7 @@ export const accountReply = z.strictObject({
 				hasBegun: z.boolean(),
 				text: sentence,
 				reaction: z.strictObject({ text: sentence, nodes: list(nodeIndex, 65_536) }).nullable(),
+				backlog: sentence.nullable(),
 				aborted: z.strictObject({ fromUs: timeUs, endUs: timeUs }).nullable(),
 			})
 			.optional(),

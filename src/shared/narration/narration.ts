@@ -72,6 +72,8 @@ export interface Experience {
 	/** A clause: "the user has seen no error". */
 	readonly text: string;
 	readonly reaction: Reaction | null;
+	/** A clause about work that waits its turn: "25 tasks wait for a free core". */
+	readonly backlog: string | null;
 	/** Their latest command that failed, or that they stopped. */
 	readonly aborted: { readonly fromUs: number; readonly endUs: number } | null;
 }

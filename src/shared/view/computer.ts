@@ -18,8 +18,8 @@ export interface CoreTask extends Pick<Token, "description" | "event"> {
 	readonly core: number;
 	/** From the longest wording to the shortest, such as "words 11" and "11". */
 	readonly texts: readonly string[];
-	/** From 0 to 100. */
-	readonly percent: number;
+	/** From 0 to 100. Null if it is unknown, as for a user's program. */
+	readonly percent: number | null;
 	readonly state: TaskState;
 }
 
@@ -67,6 +67,12 @@ export interface CommandWay {
 		readonly machines: readonly number[];
 		/** The data travels from the machines to the laptop. */
 		readonly isRead?: boolean;
+	};
+	/** Of `mapreduce`, in place of `third`: the reducers fetch the mappers' lines. */
+	readonly shuffle?: {
+		readonly texts: readonly string[];
+		/** From a mapper's machine to a reducer's. Each pair once, and none within a machine. */
+		readonly flows: readonly { readonly from: number; readonly to: number }[];
 	};
 	/** Once every block has a result. The results go back to the name servers, and from there to the laptop. */
 	readonly third?: {

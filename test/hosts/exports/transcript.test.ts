@@ -1,7 +1,7 @@
 /** The report includes what was typed in a shell and what was answered. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { parseMarkup, rowsOf, textOf } from "../../simulator/pictures/markup.ts";
+import { descendants, parseMarkup, rowsOf, textOf } from "../../simulator/pictures/markup.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -63,6 +63,28 @@ test("a program's lines are those of the terminal, with its input and its exit s
 	expect(rows.slice(1).map(([terminal = ""]) => terminal.replaceAll(/\s+/g, " "))).toEqual([
 		"$ python a.py Ada Ada The program ended with status 3.",
 	]);
+});
+
+test("the report lists each program as it was when it ran, as text", async () => {
+	const lines = [
+		"echo 'print(0)' > a.py; python a.py",
+		`echo 'x = "</li><script>"' > b.py; echo 'import b' > a.py; echo '' >> a.py; echo 'print(b.x)' >> a.py`,
+		"python a.py; python a.py; echo 'never run' > a.py",
+	];
+	const commands = lines.map((line) => `3s ask laptop ${JSON.stringify(line)}`);
+	const html = await reportOf(await saveRun("one-computer", ["--free-play", "--until", "20s"], commands));
+	const listings = descendants(parseMarkup(html, "text/html"), "ol").filter((list) =>
+		list.getAttribute("class")?.includes("listing"),
+	);
+	expect(listings.map((list) => descendants(list, "li").map(textOf))).toEqual([
+		["import b", "", "print(b.x)"],
+		["print(0)"],
+		['x = "</li><script>"'],
+	]);
+	expect(html).toMatch(
+		/I ran a\.py\..*a\.py, run 2 times, last at .*An earlier version of a\.py, run at .*b\.py, loaded by/s,
+	);
+	expect(html).not.toContain("<script");
 });
 
 test("an older shell has a folded transcript, and a lab without a shell has none", async () => {

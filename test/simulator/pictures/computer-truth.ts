@@ -3,6 +3,8 @@ import type { Kernel } from "../../../src/core/kernel.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import { decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
+import type { ComputerState } from "../../../src/shared/view/computer.ts";
+import type { LabMoment } from "./lab-truth.ts";
 
 export interface Sent {
 	readonly name: string;
@@ -11,6 +13,14 @@ export interface Sent {
 	readonly atUs: number;
 	readonly body: ReturnType<typeof asMap>;
 	readonly isReply: boolean;
+	isDelivered: boolean;
+}
+
+/** One time of a run: the truth, and what the racks show. */
+export interface Comparison extends LabMoment {
+	readonly drawn: ComputerState;
+	readonly truth: ComputerTruth;
+	readonly context: string;
 }
 
 /** A period in which a core worked without a break. */
@@ -20,8 +30,10 @@ export interface Computation {
 	readonly toUs: number;
 }
 
-const messageNames = ["files.read", "files.write", "jobs.new"];
-const observedKinds = new Set((["messageSent", "computeFinished", "factStated"] as const).map(kindId));
+const messageNames = ["files.read", "files.write", "jobs.new", "jobs.sync", "jobs.fetch", "jobs.relay"];
+const observedKinds = new Set(
+	(["messageSent", "messageDelivered", "computeFinished", "factStated"] as const).map(kindId),
+);
 
 export class ComputerTruth {
 	readonly sent: Sent[] = [];
@@ -30,6 +42,9 @@ export class ComputerTruth {
 	lineStartUs = 0;
 	/** The paths that a save or a rename has given to each file id. */
 	readonly paths = new Map<string, string[]>();
+
+	/** By sender and sequence number. */
+	readonly #bySequence = new Map<string, Sent>();
 
 	watch({ log, plan }: Kernel): void {
 		log.observe({
@@ -51,14 +66,27 @@ export class ComputerTruth {
 				}
 				if (kind === "messageSent" && messageNames.includes(name)) {
 					const isReply = fields.inReplyTo !== 0;
-					this.sent.push({ name, from: node, to: Number(fields.to), atUs, body: readBody(), isReply });
+					const sent = { name, from: node, to: Number(fields.to), atUs, body: readBody(), isReply, isDelivered: false };
+					this.sent.push(sent);
+					this.#bySequence.set(`${node} ${fields.sequence}`, sent);
 				}
+				const delivered = kind === "messageDelivered" && this.#bySequence.get(`${fields.from} ${fields.sequence}`);
+				if (delivered && delivered.atUs === fields.sentUs) delivered.isDelivered = true;
 			},
 		});
 	}
 
 	requests(name: string, sinceUs = 0): readonly Sent[] {
 		return this.sent.filter((message) => message.name === name && !message.isReply && message.atUs >= sinceUs);
+	}
+
+	/** Whether a machine has got a job that another had before, or repeats a process of a user's program. */
+	hasPassedWork({ from, to }: { readonly from: number; readonly to: number }, sinceUs = 0): boolean {
+		const processesOf = (node: number): readonly unknown[] =>
+			this.requests("jobs.sync").flatMap((sync) => (sync.from === node ? [sync.body.process] : []));
+		const [jobs, processes] = [this.jobsOf(from), processesOf(from)];
+		const isSameJob = this.jobsOf(to, sinceUs).some((job) => jobs.includes(job));
+		return isSameJob || processesOf(to).some((process) => processes.includes(process));
 	}
 
 	/** The ids of the jobs that a machine was told to run. */

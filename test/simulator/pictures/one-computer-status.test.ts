@@ -1,6 +1,8 @@
 /** The status sentence of the one computer says what its user has noticed. */
 import { expect, test } from "vitest";
+import { askLine } from "../../support/services/one-computer.ts";
 import { type LabCase, observeLab } from "./lab-truth.ts";
+import { poolLines } from "./own-program-checks.ts";
 import { StatusOracle } from "./status-checks.ts";
 
 type Faults = LabCase["faults"];
@@ -30,7 +32,20 @@ test("long computations, a queue for the cores, mistakes, kill and Ctrl+C are no
 		typed(43, "kill 1"),
 	];
 	const sentences = sentencesOf(48, faults).filter((sentence) => !/^(?:Starting|Ready)/.test(sentence));
-	expect(sentences).toEqual(["Working: the user has seen no error."]);
+	const queue = /^Working: \d+ tasks? waits? for a free core, and the user has seen no error\.$/;
+	expect(sentences.filter((sentence) => queue.test(sentence))).not.toEqual([]);
+	expect(new Set(sentences.filter((sentence) => !queue.test(sentence)))).toEqual(
+		new Set(["Working: the user has seen no error."]),
+	);
+});
+
+test("tasks wait for a core while there are too few, also those of a rack that has crashed", () => {
+	const lines = poolLines.map((line): Faults[number] => [3, askLine(line)]);
+	const sentences = sentencesOf(30, [...lines, [10, "crash @rack-b"]]);
+	expect(sentences).toContain("Working: 7 tasks wait for a free core, and the user has seen no error.");
+	expect(sentences.join("\n")).toMatch(
+		/Its 8 tasks stand still.*\d of its tasks waits? for a free core.*Its 8 tasks continue/s,
+	);
 });
 
 test("a process continues on another machine", () => {

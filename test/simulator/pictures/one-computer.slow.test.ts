@@ -11,8 +11,9 @@ import type { Token } from "../../../src/shared/view/shelves.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { askLine, firstLines, randomLine } from "../../support/services/one-computer.ts";
-import { blocksOnDisk, ComputerTruth } from "./computer-truth.ts";
-import { type LabCase, type LabMoment, observeLab } from "./lab-truth.ts";
+import { blocksOnDisk, type Comparison, ComputerTruth } from "./computer-truth.ts";
+import { type LabCase, observeLab } from "./lab-truth.ts";
+import { mapReduceLines, ownProgramChecks, poolLines } from "./own-program-checks.ts";
 import { randomLabFaults } from "./random-lab-faults.ts";
 
 const plan = labPlan("one-computer", { freePlay: true });
@@ -21,12 +22,6 @@ const machines = [...plan.nodes.keys()].filter((node) => plan.nodes[node]?.role 
 const factNames = new Set(captionFactNames(plan, captionsByName));
 const untilSeconds = 45;
 const usable: readonly Token["state"][] = ["held", "new", "active", "done"];
-
-interface Comparison extends LabMoment {
-	readonly drawn: ComputerState;
-	readonly truth: ComputerTruth;
-	readonly context: string;
-}
 
 const contentOf = ({ machines: contents }: ComputerState, node: number) =>
 	contents.find((machine) => machine.node === node) ?? { tasks: [], copies: [] };
@@ -75,20 +70,33 @@ function checkCopies(comparison: Comparison): void {
 		expect(slotsOf(drawn.file.tokens, usable), context).toEqual([...new Set(inReach)].sort((a, b) => a - b));
 }
 
+function programOf(description: string): string {
+	const [, name = ""] = /(\S+) \(process/.exec(description) ?? [];
+	return name.endsWith(".py") ? (/^(?:map|reduce)\b/.exec(description)?.[0] ?? "python") : name;
+}
+
 /** Each pill is a job in its worker's memory. A machine that is down shows only jobs that it was given. */
 function checkCores({ kernel, drawn, truth, context }: Comparison): void {
 	for (const node of machines) {
 		const { tasks } = contentOf(drawn, node);
 		const where = `${plan.nodes[node]?.name} ${context}`;
 		const running = (kernel.inspect(node)?.jobs?.running ?? []) as readonly string[];
-		const programs = tasks.flatMap(({ state, texts }) => (state === "lost" ? [] : (texts[0]?.split(" ")[0] ?? "")));
+		const programs = tasks.flatMap(({ state, description }) => (state === "lost" ? [] : programOf(description)));
 		const jobs = running.map((job) => job.split(/:? /));
+		// A Python program or a reducer can lend its core to a task that it waits for, which is then drawn instead.
+		const reducer = jobs.findIndex(([, program]) => program === "reduce");
+		if (reducer >= 0 && programs.includes("map") && programs.length < jobs.length) jobs.splice(reducer, 1);
+		const hasMain = truth.requests("jobs.sync").some(({ from, body }) => from === node && body.process === 0);
+		const lender = jobs.findIndex(([, program]) => program === "python");
+		if (hasMain && lender >= 0 && programs.includes("python") && programs.length < jobs.length) jobs.splice(lender, 1);
 		// A job from another machine appears once its checkpoint is loaded. Until then, its core does no work.
 		const hasMoved = ([id]: readonly string[]): boolean =>
 			machines.some((other) => other !== node && truth.jobsOf(other).includes(id));
 		const loading = programs.length < jobs.length ? jobs.filter(hasMoved) : [];
 		const expected = jobs.filter((job) => !loading.includes(job)).map(([, program]) => program);
-		expect(programs, where).toEqual(loading.length === 0 ? expected : expect.arrayContaining(expected));
+		expect(programs.toSorted(), where).toEqual(
+			loading.length === 0 ? expected.toSorted() : expect.arrayContaining(expected),
+		);
 		if (!tasks.some(({ state }) => state === "lost")) continue;
 		expect(kernel.nodes[node]?.status, where).toBe("down");
 		expect(truth.jobsOf(node), where).not.toEqual([]);
@@ -100,8 +108,8 @@ function checkHandovers({ drawn, truth, atUs, context }: Comparison): void {
 	const sinceUs = atUs - 15 * usPerSecond;
 	for (const { kind, from, to, description } of drawn.handovers) {
 		const reads = truth.requests("files.read", sinceUs).filter((read) => read.from === to && read.to === from);
-		const jobs = truth.jobsOf(to, sinceUs).filter((job) => truth.jobsOf(from).includes(job));
-		expect(kind === "copy" ? reads : jobs, `${description} ${context}`).not.toEqual([]);
+		const hasHappened = kind === "copy" ? reads.length > 0 : truth.hasPassedWork({ from, to }, sinceUs);
+		expect(hasHappened, `${description} ${context}`).toBe(true);
 	}
 }
 
@@ -126,6 +134,8 @@ function checkCommand({ drawn, truth, context }: Comparison): void {
 	if (drawn.command?.third !== undefined && drawn.file?.note.tone === "progress")
 		expect(slotsOf(drawn.file.tokens, ["active"]), `the reduce ${context}`).toEqual([]);
 	const counters = drawn.machines.filter(({ copies }) => slotsOf(copies, ["done"]).length > 0);
+	// The arrows of `mapreduce` go only to the mappers that still run.
+	if (/^Map: \d/.test(text)) return;
 	expect(second.machines, context).toEqual(expect.arrayContaining(counters.map(({ node }) => node)));
 }
 
@@ -142,7 +152,7 @@ function compareRun(faults: LabCase["faults"]): readonly ComputerState[] {
 		const state = { plan: moment.plan, facts: window.facts.query(factNames).entries, cluster: window.view };
 		const drawn = required(readCaptions(state, captionsByName).computer, "the racks");
 		const comparison = { ...moment, drawn, truth, context: `at ${atUs} µs` };
-		for (const check of [checkCopies, checkCores, checkHandovers, checkCommand]) check(comparison);
+		for (const check of [checkCopies, checkCores, checkHandovers, checkCommand, ...ownProgramChecks]) check(comparison);
 		pictures.push({ atUs, drawn });
 	}
 	for (const { atUs, drawn } of pictures) {
@@ -170,6 +180,51 @@ test.each(firstSeeds(8, 120))(
 		]);
 	},
 );
+
+const poolCommands = poolLines.map((line) => [3, askLine(line)] as const);
+
+test.each(firstSeeds(3, 40))(
+	"a program's pool agrees with the kernel under the random faults of seed %i",
+	async (seed) => {
+		compareRun([...poolCommands, ...(await randomLabFaults(plan, { seed, untilSeconds }))]);
+	},
+);
+
+test("a program is drawn by its name, with its tasks and each takeover", () => {
+	const pictures = compareRun([...poolCommands, [10, "crash @rack-b"]]);
+	const pills = new Set(
+		pictures.flatMap(({ machines }) => machines.flatMap(({ tasks }) => tasks.flatMap(({ texts }) => texts))),
+	);
+	const tasks = Array.from({ length: 30 }, (_, index) => `task ${index + 1}`);
+	expect([...pills]).toEqual(expect.arrayContaining(["nap.py", ...tasks, "from b1", "from b2", "from b3", "from b4"]));
+	const steps = pictures.map(({ command }) => `${command?.first[0]}. ${command?.second?.texts[0]}`);
+	expect(steps).toContain("Start nap.py and its 30 tasks. Run them: 23 are running, 7 are waiting");
+	expect(steps.at(-1)).toBe("Start nap.py and its 30 tasks. Run them: 30 are done");
+});
+
+const mapReduceCommands = mapReduceLines.map((line) => [3, askLine(line)] as const);
+
+test.each(firstSeeds(3, 40))("mapreduce agrees with the kernel under the random faults of seed %i", async (seed) => {
+	compareRun([...mapReduceCommands, ...(await randomLabFaults(plan, { seed, untilSeconds }))]);
+});
+
+test("mapreduce is drawn with its mappers, those that run again after a crash, and the shuffle", () => {
+	const pictures = compareRun([...mapReduceCommands, [13, "crash @rack-b"]]);
+	const descriptions = pictures.flatMap(({ machines }) =>
+		machines.flatMap(({ tasks }) => tasks.map(({ texts }) => texts[0])),
+	);
+	expect(descriptions).toEqual(
+		expect.arrayContaining(["map 1", "map 30", "reduce 3", expect.stringMatching(/^map \d+ from b\d$/)]),
+	);
+	const { command, file } = required(pictures.at(-1), "the last picture");
+	expect(pictures.map((each) => each.command?.shuffle?.texts[0])).toContain(
+		"Shuffle: waiting for the repeated mappers",
+	);
+	expect(command?.first[0]).toBe("Start m.py and r.py");
+	expect(command?.second?.texts[0]).toBe("Map: 30 are done");
+	expect(command?.shuffle?.texts[0]).toMatch(/^Shuffle \d+ KB, then reduce: 3 of 3 done$/);
+	expect(file?.note.texts[0]).toBe("30 mapped");
+});
 
 test("a takeover's arrow stays for 10 s, and the crashed machine's task goes with it", () => {
 	const pictures = compareRun([

@@ -11,7 +11,7 @@ import type { Rack, RackView } from "./rack-view.ts";
 import type { Row } from "./row-scene.ts";
 
 export interface RackArrow {
-	readonly kind: Handover["kind"] | "command" | "result";
+	readonly kind: Handover["kind"] | "command" | "result" | "shuffle";
 	readonly points: readonly Point[];
 }
 
@@ -116,6 +116,28 @@ function commandArrows(board: Board, { second, third }: CommandWay): readonly Ra
 	];
 }
 
+/** The lines of all flows merge in the gutters, and cross above the reducer's rack. Among cells, they begin at racks. */
+function shuffleArrows(board: Board, { flows }: NonNullable<CommandWay["shuffle"]>): readonly RackArrow[] {
+	const startOf = (node: number): Port | undefined => {
+		const [rack, port] = [board.view.machines.get(node)?.rack, portOf(board, node, "tasks")];
+		const cores = board.rows.get(node)?.pills.at(-1)?.box;
+		if (port === undefined || cores === undefined) return rack && rackPort(rack, "cells");
+		return { ...port, rightX: Math.max(port.rightX, cores.right + tipGapPx) };
+	};
+	const endOf = (node: number): Port | undefined => {
+		const [rack, port] = [board.view.machines.get(node)?.rack, portOf(board, node, "tasks")];
+		return rack && port && { ...port, gutters: { ...port.gutters, aboveY: rack.gutters.aboveY } };
+	};
+	const routes = flows.flatMap(({ from, to }) => {
+		const [source, target] = [startOf(from), endOf(to)];
+		return source === undefined || target === undefined ? [] : { source, target, to };
+	});
+	return uniqueBy(routes, ({ source, to }) => `${source.leftX} ${source.y} ${to}`).map(({ source, target }) => ({
+		kind: "shuffle",
+		points: routeBetween(source, target, offsetsPx.tasks),
+	}));
+}
+
 function uniqueBy<Value>(values: readonly Value[], keyOf: (value: Value) => string): readonly Value[] {
 	return groupBy(values, keyOf).map(([first]) => first);
 }
@@ -139,6 +161,8 @@ function handoverArrows(board: Board, all: readonly Handover[], subject: Subject
 	// Many new copies stand out by their own marks.
 	if (handovers.length > ownArrowsMax && subject === "copies") return [];
 	if (handovers.length > ownArrowsMax && board.view.form === "cells") return arrowsBetweenRacks(board.view, handovers);
+	// Their pills name their origin.
+	if (handovers.length > ownArrowsMax && handovers.every(({ kind }) => kind === "takeover")) return [];
 	return handovers.slice(0, rowArrowsMax).flatMap(({ kind, from, to }) => {
 		const [source, target] = [from, to].map((node) => portOf(board, node, subject));
 		if (source === undefined || target === undefined) return [];
@@ -152,6 +176,7 @@ export function rackArrows(view: RackView, rows: readonly Row[], { computer }: T
 	return [
 		...handoverArrows(board, computer.handovers, "copies"),
 		...handoverArrows(board, computer.handovers, "tasks"),
+		...(computer.command?.shuffle === undefined ? [] : shuffleArrows(board, computer.command.shuffle)),
 		// On top, because a copy often leaves where the command arrives.
 		...(computer.command === undefined ? [] : commandArrows(board, computer.command)),
 	];

@@ -41,10 +41,14 @@ function arrowEntry(text: string, kind: RackArrow["kind"]): LegendEntry {
 
 function pillEntries(rows: readonly Row[]): readonly LegendEntry[] {
 	const pills = rows.flatMap((row) => row.pills);
-	const isBusy = pills.some(({ task }) => task !== undefined);
+	const tasks = pills.flatMap(({ task }) => task ?? []);
+	const percent = tasks.some((task) => task.percent !== null) ? 55 : null;
 	return [
 		...(pills.length > 0 ? [pillEntry(labels.key.core)] : []),
-		...(isBusy ? [pillEntry(labels.key.process, { percent: 55, state: "running" })] : []),
+		...(tasks.length > 0 ? [pillEntry(labels.key.process, { percent, state: "running" })] : []),
+		...(tasks.some(({ state }) => state === "takeover")
+			? [pillEntry(labels.key.takenOver, { percent, state: "takeover" })]
+			: []),
 	];
 }
 
@@ -89,6 +93,7 @@ export function rackKey(
 	const kinds = new Set(rackArrows(view, rows, scene).map(({ kind }) => kind));
 	const hasMoves = kinds.has("takeover") || kinds.has("move");
 	const handovers = [
+		...(kinds.has("shuffle") ? [arrowEntry(labels.key.shuffle, "shuffle")] : []),
 		...(kinds.has("backup") ? [arrowEntry(labels.key.tasks.backup, "backup")] : []),
 		...(hasMoves ? [arrowEntry(labels.key.moved, "move")] : []),
 		...(kinds.has("copy") ? [arrowEntry(labels.key.copied, "copy")] : []),

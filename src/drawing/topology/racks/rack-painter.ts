@@ -29,6 +29,7 @@ const handoverStyle: ArrowStyle = { ...arrowStyles.transfer, widthPx: 2.2 };
 const stylesOfArrows: { readonly [kind in RackArrow["kind"]]: ArrowStyle } = {
 	command: commandStyle,
 	result: { ...commandStyle, colour: "good" },
+	shuffle: { colour: "good", widthPx: 2 },
 	copy: { ...handoverStyle, widthPx: 1.8, dash: [3, 3] },
 	takeover: handoverStyle,
 	move: handoverStyle,
@@ -102,7 +103,8 @@ function wrapStep(number: number, wordings: readonly string[], widthEm: number):
 	return fitting ?? [`${number}.`];
 }
 
-function placeSteps({ header }: RackView, { first, second, third }: CommandWay, sizePx: number): readonly PlacedText[] {
+function placeSteps({ header }: RackView, way: CommandWay, sizePx: number): readonly PlacedText[] {
+	const { first, second, third, shuffle } = way;
 	const place = (lines: readonly string[], room: Box, anchor: keyof typeof anchorRatios): readonly PlacedText[] =>
 		lines.map((text, index) => {
 			const bottom = room.bottom - (lines.length - 1 - index) * stepLinePx;
@@ -114,13 +116,19 @@ function placeSteps({ header }: RackView, { first, second, third }: CommandWay, 
 	const { firstStep, secondStep, thirdStep } = header;
 	const upper = place(wrapStep(1, first, widthEmOf(firstStep)), firstStep, "middle");
 	if (second === undefined) return upper;
+	const fitLine = (number: number, texts: readonly string[], room: Box): string =>
+		texts.map((text) => `${number}. ${text}`).find((text) => estimateWidth(text, 1) <= widthEmOf(room)) ?? `${number}.`;
+	if (shuffle !== undefined) {
+		const both = [fitLine(2, second.texts, secondStep), fitLine(3, shuffle.texts, secondStep)];
+		const placed = place(both, secondStep, "start");
+		return [...upper, ...placed.map((text, line): PlacedText => (line === 0 ? text : { ...text, tone: "good" }))];
+	}
 	const lines = wrapStep(2, second.texts, widthEmOf(secondStep));
 	// A label stands beside the start of its arrow.
 	const lower = place(lines, secondStep, second.subject === "tasks" ? "start" : "end");
 	if (third === undefined) return [...upper, ...lower];
-	const reduce = third.texts.map((text) => `3. ${text}`).find((text) => estimateWidth(text, 1) <= widthEmOf(thirdStep));
-	const returning = place([reduce ?? "3."], thirdStep, "middle").map((text) => ({ ...text, tone: "good" as const }));
-	return [...upper, ...lower, ...returning];
+	const returning = place([fitLine(3, third.texts, thirdStep)], thirdStep, "middle");
+	return [...upper, ...lower, ...returning.map((text) => ({ ...text, tone: "good" as const }))];
 }
 
 function paintFileCard(painter: Painter, box: Box, scene: TopologyScene): void {

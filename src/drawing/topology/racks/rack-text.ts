@@ -22,8 +22,8 @@ export function describeRacks({ flowView }: TopologyLayout, scene: TopologyScene
 	const view = flowView?.racks;
 	if (view === undefined || computer === undefined) return [];
 	const { file, command, machines, handovers } = computer;
-	const steps = [command?.first[0], command?.second?.texts[0], command?.third?.texts[0]].flatMap((text, index) =>
-		text === undefined ? [] : labels.step(index + 1, text.replace("\n", " ")),
+	const steps = [command?.first[0], command?.second?.texts[0], (command?.third ?? command?.shuffle)?.texts[0]].flatMap(
+		(text, index) => (text === undefined ? [] : labels.step(index + 1, text.replace("\n", " "))),
 	);
 	const contents =
 		view.form === "cells"

@@ -22,6 +22,8 @@ export const taskColours: { readonly [state in TaskState]: DrawingColour } = {
 	lost: "bad",
 };
 const progressOpacity = 0.3;
+/** Lighter than progress, so that it does not look finished. */
+const busyOpacity = 0.16;
 const idleOpacity = 0.45;
 const tint = { opacity: 0.13, overhangPx: 3, insetPx: 1, cornerPx: 7 };
 
@@ -56,7 +58,8 @@ export function paintPill(
 	}
 	const colour = palette[look.colour ?? taskColours[look.state]];
 	surface.rect(area, { fill: palette.raised });
-	if (look.percent > 0)
+	if (look.percent === null) surface.rect(area, { fill: colour, fillOpacity: busyOpacity });
+	else if (look.percent > 0)
 		surface.lines([progressOutline(box, look.percent)], { fill: colour, fillOpacity: progressOpacity }, true);
 	surface.rect(area, { stroke: colour, widthPx: 1.6, ...(look.state === "lost" && { dash: [3, 2] }) });
 }

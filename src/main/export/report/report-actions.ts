@@ -41,10 +41,10 @@ function commandList({ first, count }: GivenCommands, plan: Plan, charsWanted: n
 	return [...items, ...rest].join(" ");
 }
 
-export function actionsSection({ source, branch, history, filter, atUs }: ReportData): string {
+export function actionsSection({ source, branch, history, programs: own, filter, atUs }: ReportData): string {
 	const { plan, labText } = source;
 	const [scenario, user] = [history.givenBy("scenario"), history.givenBy("user")];
-	const programs = (plan.programs ?? []).map(({ entry }) => entry);
+	const programs = [...(plan.programs ?? []).map(({ entry }) => entry), ...own.mainNames];
 	const scenarioChars = user.count === 0 ? listChars.full : listChars.brief;
 	const until = filter.toUs === undefined ? "" : ` until ${formatAccountTime(atUs)}`;
 	const hasScenario = scenario.count + scenario.typedCount > 0;

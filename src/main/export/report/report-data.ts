@@ -25,6 +25,7 @@ import { readTimelineData, type TimelineData } from "../timeline-data.ts";
 import { type ClassifiedNotes, classifyNotes, readGuideQuestions } from "./report-answers.ts";
 import { RunHistory } from "./report-history.ts";
 import { rowsMax } from "./report-html.ts";
+import { RunPrograms } from "./report-programs.ts";
 import { Transcript } from "./report-transcript.ts";
 import { rerunCommand } from "./rerun-command.ts";
 
@@ -51,6 +52,7 @@ export interface ReportData {
 	readonly runOverview: RunOverview;
 	readonly history: RunHistory;
 	readonly transcript: Transcript;
+	readonly programs: RunPrograms;
 	/** The branch's own notes and those that it inherits, in the order of writing. */
 	readonly notes: readonly ReportedNote[];
 	readonly pins: readonly DiagramPin[];
@@ -156,9 +158,10 @@ export function findViolations(verdicts: readonly RecordedCheckResult[], plan: P
 function* readHistory(
 	source: ExportSource,
 	filter: ExportFilter,
-): Generator<"", Pick<ReportData, "history" | "transcript">> {
+): Generator<"", Pick<ReportData, "history" | "transcript" | "programs">> {
 	const history = new RunHistory(source.plan);
 	const transcript = new Transcript(source.plan, filter.fromUs);
+	const programs = new RunPrograms(source.plan);
 	const { fromUs: _, ...queryFromStart } = toEventQuery(filter);
 	let scannedCount = 0;
 	for (const stored of source.events(queryFromStart)) {
@@ -166,8 +169,9 @@ function* readHistory(
 		if (readUs(stored.words, stored.start + recordAtWord) > (filter.toUs ?? Number.POSITIVE_INFINITY)) continue;
 		history.apply(stored);
 		transcript.apply(stored);
+		programs.apply(stored);
 	}
-	return { history, transcript };
+	return { history, transcript, programs };
 }
 
 /** Above `lanesMax` nodes, selects the crashed and the busiest ones, in node order. */
@@ -199,7 +203,7 @@ export function* readReportData(
 	}
 	const { notes, otherNoteCount, pins } = yield* readNotes(source, branch.branch);
 	const questions = readGuideQuestions(source);
-	const { history, transcript } = yield* readHistory(source, filter);
+	const { history, transcript, programs } = yield* readHistory(source, filter);
 	const { atUs: selectedUs = atUs } = options;
 	const shownUs = selectedUs >= (filter.fromUs ?? 0) ? Math.min(selectedUs, atUs) : atUs;
 	const snapshots = yield* snapshotsAt(source, { branch: branch.branch, timesUs: [...new Set([shownUs, atUs])] });
@@ -230,6 +234,7 @@ export function* readReportData(
 		runOverview: yield* readRunOverview(source, filter, verdicts),
 		history,
 		transcript,
+		programs,
 		notes,
 		pins,
 		otherNoteCount,

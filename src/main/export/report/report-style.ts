@@ -80,6 +80,9 @@ section>h3+.account{padding:0;list-style:none}
 td.bad,.terminal .bad{color:var(--bad)}
 td.terminal{width:100%;white-space:pre-wrap;overflow-wrap:anywhere}
 .terminal samp{font:inherit}
+.listing{margin:.4rem 0 1rem;padding-left:3.4em;white-space:pre-wrap;overflow-wrap:anywhere;tab-size:4}
+.listing li{min-height:1lh;margin:0;padding-left:.6em;border-left:1px solid var(--soft)}
+.listing li::marker{content:counter(list-item) " ";color:var(--soft)}
 @page{margin:15mm 14mm}
 @media print{
 body{font-size:10.5pt;background:#fff;border-top-width:4px}

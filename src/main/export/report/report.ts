@@ -20,6 +20,7 @@ import { chartsSection, clusterFigure, everyEventFigure } from "./report-figures
 import { reportTitle } from "./report-headline.ts";
 import { folded, htmlElement, section, text } from "./report-html.ts";
 import { overviewSection } from "./report-overview.ts";
+import { programsSection } from "./report-programs.ts";
 import { statisticsSection } from "./report-statistics.ts";
 import { readStoryFigures, selectFailure } from "./report-story.ts";
 import { reportStyle } from "./report-style.ts";
@@ -54,6 +55,7 @@ function* foldedSections(data: ReportData, options: DrawingOptions, explanationH
 	const { kinds, search } = data.filter;
 	const checks = [failuresSection(data), explanationHtml, otherChecksSection(data)];
 	yield transcriptSection(data.transcript, data.source.plan);
+	yield programsSection(data.programs);
 	yield folded(explanationHtml === "" ? "All checks" : "All checks and causes", checks);
 	yield folded("All turning points and commands", [overviewSection(data.runOverview), historySection(data)]);
 	// The first page has no single events, so it cannot show those that were asked for.

@@ -28,7 +28,8 @@ import {
 import { JobTable } from "../table.ts";
 
 export type NewTask = Pick<JobRecord, "program" | "argument" | "steps"> &
-	Pick<TaskRecord, "firstStep" | "block" | "near" | "pattern" | "flags" | "home">;
+	Pick<TaskRecord, "firstStep" | "block" | "near" | "pattern" | "flags" | "home" | "file"> &
+	Partial<Pick<TaskRecord, "handover">>;
 
 /** Keys have six digits, and a range ends at the number after the last task. */
 const jobNumberMax = 999_998;
@@ -82,7 +83,7 @@ export class ProcessClient {
 	*submit(process: ProcessRecord, pid: number, tasks: readonly NewTask[]): Task<boolean> {
 		const jobs = tasks.map(({ program, argument, steps, ...task }, index): JobRecord => {
 			const job = newJob(String(process.firstJob + index), { program, argument, steps });
-			return { ...job, task: { ...task, pid, index, count: tasks.length, handover: null } };
+			return { ...job, task: { ...task, pid, index, count: tasks.length, handover: task.handover ?? null } };
 		});
 		// A pattern can be as long as a line, and a message is limited.
 		const batchSize = operationsMax / 2;

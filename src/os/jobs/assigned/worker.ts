@@ -110,7 +110,7 @@ export class AssignedWorker {
 		return {
 			onProgress({ id, program, steps, task }, { done, resumedAt }) {
 				if (task === undefined) return;
-				const { pid, index, count, block, handover } = task;
+				const { pid, index, count, block, handover, file, home } = task;
 				publish({
 					key: String(core),
 					job: id,
@@ -119,6 +119,7 @@ export class AssignedWorker {
 					index,
 					count,
 					block,
+					...(file !== undefined && home !== undefined && { own: { file, process: home.process } }),
 					percent: Math.floor((100 * done) / steps),
 					steps,
 					resumedAt,
@@ -129,7 +130,8 @@ export class AssignedWorker {
 			onFinished({ id, helper, task }, fetchedBytes) {
 				if (task === undefined || task.block === null) return;
 				const isBackup = helper === ctx.self.name;
-				ctx.fact(blockProcessed, { key: String(task.index), job: id, block: task.block, fetchedBytes, isBackup });
+				const key = String(task.home?.process ?? task.index);
+				ctx.fact(blockProcessed, { key, job: id, block: task.block, fetchedBytes, isBackup });
 			},
 		};
 	}

@@ -2,14 +2,24 @@
 import type { FactValue } from "../../../shared/fact.ts";
 import type { Experience, Narration, QuorumNeed, Reaction, Source } from "../../../shared/narration/narration.ts";
 import { RecentMap } from "../../../shared/narration/recent-map.ts";
+import { sparesOf } from "../../../shared/plan/spares.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { computerOf } from "../../../shared/view/computer-parts.ts";
 import { quorumCause } from "../../common/quorum-narration.ts";
 import { isRunning } from "../../common/work.ts";
 import { copyHeld, copyMoving } from "../../files/fact-names.ts";
 import { lineTyped } from "../fact-names.ts";
 import { watchFullDisks } from "./full-disks.ts";
 import { isFinished, Processes, type TaskChange } from "./processes.ts";
-import { describeBackups, describeNewCopies, describeStranded, describeTakeovers, type Handover } from "./reactions.ts";
+import {
+	describeBacklog,
+	describeBackups,
+	describeDisplaced,
+	describeNewCopies,
+	describeStranded,
+	describeTakeovers,
+	type Handover,
+} from "./reactions.ts";
 
 /** What keeps every command from working, besides a lost majority of the name servers. */
 function describeObstacle(run: Narration, laptops: readonly number[]): QuorumNeed | null {
@@ -35,6 +45,15 @@ export class ExperienceNarration {
 	readonly #backups = new RecentMap<string, Handover>();
 	/** By machine and part, the copies that the system has made since the latest fault or repair. */
 	readonly #newCopies = new RecentMap<string, { readonly machine: string; isStored: boolean }>();
+	/**
+	 * The machines that have lost their tasks to others. A task that still seems to be there has ended, just before the
+	 * crash that kept its machine from publishing that.
+	 */
+	readonly #replaced = new Set<string>();
+	readonly #offSpares: Set<number>;
+	/** Of the machines that run. */
+	#coreCount = 0;
+	#backlogCount = 0;
 	#hasBegun = false;
 	#aborted: Experience["aborted"] = null;
 	/** The saves that were refused for lack of space. */
@@ -45,7 +64,17 @@ export class ExperienceNarration {
 	constructor(run: Narration, laptops: readonly number[]) {
 		this.#run = run;
 		this.#laptops = laptops;
-		this.#processes = new Processes(run, (change) => this.#onTask(change));
+		this.#processes = new Processes(run, (change) => {
+			this.#onTask(change);
+			if (this.#countBacklog() !== this.#backlogCount) this.#publish();
+		});
+		this.#offSpares = new Set(sparesOf(run.plan));
+		run.onEvent("nodeSwitchedOn", (_event, { node }) => {
+			this.#offSpares.delete(node);
+			this.#countCores();
+			this.#publish();
+		});
+		this.#countCores();
 		run.watchQuorum(() => describeObstacle(run, laptops));
 		watchFullDisks(run);
 		run.onFact(lineTyped, (line, source) => this.#onLine(line, source));
@@ -83,9 +112,11 @@ export class ExperienceNarration {
 		const isBack = (name: string): boolean =>
 			this.#laptops.some((observer) => run.faults.silencing(run.nodeOf(name), { observer }) === null);
 		for (const [id, { from }] of this.#takeovers) if (isBack(from)) this.#takeovers.delete(id);
+		for (const machine of this.#replaced) if (isBack(machine)) this.#replaced.delete(machine);
 		const { running } = this.#processes;
 		this.#forget(({ task, isDone }) => isDone || !running.some(({ tasks }) => tasks.has(task.id)));
 		this.#newCopies.clear();
+		this.#countCores();
 		this.#publish();
 	}
 
@@ -93,6 +124,7 @@ export class ExperienceNarration {
 		const { id, owner, helper } = task;
 		const { from = "", to = null, reason = "" } = task.task?.handover ?? {};
 		if (!isFinished(task) && owner === before?.owner && helper === before.helper) return;
+		if (reason === "takeover" && before?.owner === from && this.#isStopped(from)) this.#replaced.add(from);
 		const handovers = [this.#takeovers.get(id), this.#backups.get(id)].filter((handover) => handover !== undefined);
 		if (task.state === "done") for (const handover of handovers) handover.isDone = true;
 		else {
@@ -104,6 +136,22 @@ export class ExperienceNarration {
 		// Hundreds of tasks start and end without any fault.
 		const isStopped = (name: string | null = null): boolean => name !== null && this.#isStopped(name);
 		if (handovers.length > 0 || reason !== "" || isStopped(owner) || isStopped(before?.owner)) this.#publish();
+	}
+
+	/** The tasks for which no core is left. Any other task that is queued gets its core in a moment. */
+	#countBacklog(): number {
+		const { running } = this.#processes;
+		const surplus = running.reduce((sum, { tasks }) => sum + tasks.size, 0) - this.#coreCount;
+		if (surplus <= 0 || this.#coreCount === 0) return 0;
+		const queued = running.flatMap(({ tasks }) => [...tasks.values()].filter(({ state }) => state === "queued"));
+		return Math.min(surplus, queued.length);
+	}
+
+	#countCores(): void {
+		const run = this.#run;
+		const machines = computerOf(run.plan)?.machines ?? [];
+		const isUsable = (node: number): boolean => isRunning(run, node) && !this.#offSpares.has(node);
+		this.#coreCount = machines.reduce((sum, { node, cores }) => sum + (isUsable(node) ? cores : 0), 0);
 	}
 
 	#isStopped(machine: string): boolean {
@@ -118,10 +166,13 @@ export class ExperienceNarration {
 	#describeReaction(): Reaction | null {
 		const run = this.#run;
 		const tasks = this.#processes.running.flatMap((process) => [...process.tasks.values()]);
+		const isAbandoned = (owner: string): boolean => this.#isStopped(owner) && !this.#replaced.has(owner);
 		const stranded = tasks.filter(
-			({ owner, helper }) => owner !== null && this.#isStopped(owner) && (helper === null || this.#isStopped(helper)),
+			({ owner, helper }) => owner !== null && isAbandoned(owner) && (helper === null || this.#isStopped(helper)),
 		);
 		if (stranded.length > 0) return describeStranded(stranded, run);
+		const displaced = tasks.filter(({ state, task }) => state === "queued" && task?.handover?.reason === "takeover");
+		if (displaced.length > 0 && this.#backlogCount > 0) return describeDisplaced(displaced, run);
 		if (this.#takeovers.size > 0) return describeTakeovers([...this.#takeovers.values()], run);
 		if (this.#backups.size > 0) return describeBackups([...this.#backups.values()], run);
 		const receivers = [...this.#newCopies.values()].flatMap(({ machine, isStored }) => (isStored ? machine : []));
@@ -139,10 +190,12 @@ export class ExperienceNarration {
 	}
 
 	#publish(): void {
+		this.#backlogCount = this.#countBacklog();
 		this.#run.setExperience({
 			hasBegun: this.#hasBegun,
 			text: this.#describeUser(),
 			reaction: this.#describeReaction(),
+			backlog: this.#backlogCount === 0 ? null : describeBacklog(this.#backlogCount),
 			aborted: this.#aborted,
 		});
 	}

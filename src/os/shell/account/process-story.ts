@@ -5,15 +5,19 @@ import type { NodeReason, Passage, Scene, Tale } from "../../../shared/story/sto
 import { fieldsOf, reasonAt, secondsBefore, settingsOf, silenceClause, upTo, whichClause } from "../../common/story.ts";
 import { copyHarmed, copyHeld } from "../../files/fact-names.ts";
 import { beatMessage, readMessage as readBlockMessage } from "../../files/protocol.ts";
-import { parsePart } from "../../files/records.ts";
+import { blockName, parsePart } from "../../files/records.ts";
 import { readWorkerConfig } from "../../jobs/config.ts";
 import { newMessage, workerServiceName } from "../../jobs/contract.ts";
 import { blockProcessed, jobRecorded } from "../../jobs/fact-names.ts";
+import { syncMessage } from "../../jobs/python/protocol.ts";
 import { readMessage, runMessage } from "../../store/contract.ts";
-import { isFinished, type TaskRecord } from "./processes.ts";
+import { fileUsed } from "../fact-names.ts";
+import { isFinished, isWholeProcess, type TaskRecord } from "./processes.ts";
 
 /** How far back the latest reminder, heartbeat or try is sought. */
 const recentSeconds = 5;
+/** More than a file has. A forged session can claim any number. */
+const blocksMax = 1_000;
 
 /** A process as its laptop submitted it. */
 export interface StoryProcess {
@@ -21,6 +25,8 @@ export interface StoryProcess {
 	readonly pid: number;
 	readonly firstJob: number;
 	readonly tasks: number;
+	/** Of a user's program. */
+	readonly file?: string | undefined;
 	readonly path: string | null;
 	readonly sinceUs: number;
 }
@@ -36,10 +42,24 @@ interface StuckTask {
 const isOwn = ({ firstJob, tasks }: StoryProcess, id: string): boolean =>
 	Number(id) >= firstJob && Number(id) < firstJob + tasks;
 
-const nameOf = ({ pid, tasks }: StoryProcess): string => (tasks === 1 ? `process ${pid}` : `a task of process ${pid}`);
+/** A user's program starts further tasks, which have later numbers. */
+function isOwnRecord(process: StoryProcess, { id, task }: TaskRecord): boolean {
+	const isLater = task?.home?.node === process.laptop && task.pid === process.pid && Number(id) >= process.firstJob;
+	return isLater || isOwn(process, id);
+}
+
+/** "process 1", or "process 1 (rain.py)" */
+const titleOf = ({ pid }: StoryProcess, file: string | undefined): string =>
+	file === undefined ? `process ${pid}` : `process ${pid} (${file})`;
+
+function nameOf(process: StoryProcess, task: TaskRecord | undefined): string {
+	const isWhole = task === undefined ? process.tasks === 1 : isWholeProcess(task);
+	return `${isWhole ? "" : "a task of "}${titleOf(process, task?.task?.file ?? process.file)}`;
+}
+
 const standsStill = ({ pid }: StoryProcess): string => `Process ${pid} stands still:`;
 
-function blockText({ path }: StoryProcess): string {
+function blockText({ path }: Pick<StoryProcess, "path">): string {
 	return `a block of ${path ?? "the file"}`;
 }
 
@@ -55,7 +75,7 @@ function assigning({ process, task, owner, assignment }: StuckTask, { log }: Sce
 		.filter((one) => one.to === owner && fieldsOf(one).id === task.id);
 	const { reason, from } = assignment.value.task?.handover ?? {};
 	const origin = reason === "takeover" ? `, which takes it over from ${from}` : "";
-	return { text: `${assignment.node} gives ${nameOf(process)} to ${owner}${origin}.`, messages };
+	return { text: `${assignment.node} gives ${nameOf(process, task)} to ${owner}${origin}.`, messages };
 }
 
 /** The machines that have a copy by their own account. */
@@ -65,12 +85,32 @@ function holdersOf(block: string, { log, stuckUs }: Scene): readonly string[] {
 	return [...new Set([...latest.values()].flatMap(({ node, value }) => ("gone" in value ? [] : node)))];
 }
 
+/** A Python program has no block of its own, but can wait for those of any file that it has opened. */
+function neededBlocks({ process, task, owner }: StuckTask, scene: Scene): readonly { block: string; text: string }[] {
+	const { block = null, home } = task.task ?? {};
+	if (block !== null) return [{ block, text: blockText(process) }];
+	const syncs = recentMessages(scene, syncMessage).filter(
+		(one) => one.from === owner && fieldsOf(one).program === home?.program && fieldsOf(one).process === home?.process,
+	);
+	if (fieldsOf(syncs.at(-1) ?? null).activity !== "stalled") return [];
+	const uses = scene.log.facts({ fromUs: process.sinceUs, toUs: scene.stuckUs }, fileUsed);
+	const files = new Map(uses.flatMap(({ value: { file } }) => (file === null ? [] : [[file.id, file] as const])));
+	return [...files.values()].flatMap(({ id, path, blocks }) =>
+		Array.from({ length: Math.min(blocks, blocksMax) }, (_, index) => ({
+			block: blockName(id, index),
+			text: blockText({ path }),
+		})),
+	);
+}
+
 function explainMissingBlock(stuck: StuckTask, scene: Scene): Tale | null {
-	const { process, task, owner } = stuck;
-	const block = task.task?.block ?? null;
-	if (block === null || scene.log.stopOf(owner, scene.stuckUs) !== null) return null;
+	const { owner } = stuck;
+	if (scene.log.stopOf(owner, scene.stuckUs) !== null) return null;
+	const isSilent = (to: string): boolean => silenceClause(scene, { from: owner, to }, scene.stuckUs) !== null;
+	const missing = neededBlocks(stuck, scene).find(({ block }) => holdersOf(block, scene).every(isSilent));
+	if (missing === undefined) return null;
+	const { block, text } = missing;
 	const holders = holdersOf(block, scene);
-	if (holders.some((to) => silenceClause(scene, { from: owner, to }, scene.stuckUs) === null)) return null;
 	const detail =
 		holders.length === 0
 			? "no copy of it is left."
@@ -79,7 +119,7 @@ function explainMissingBlock(stuck: StuckTask, scene: Scene): Tale | null {
 		(one) => one.from === owner && parsePart(String(fieldsOf(one).part))?.block === block,
 	);
 	return {
-		reasons: [reasonAt(owner, "shell.blockOutOfReach", `${owner} cannot read ${blockText(process)}:`, detail)],
+		reasons: [reasonAt(owner, "shell.blockOutOfReach", `${owner} cannot read ${text}:`, detail)],
 		path: [assigning(stuck, scene), { messages: tries.slice(-holders.length) }],
 	};
 }
@@ -108,7 +148,7 @@ function explainSilentOwner(stuck: StuckTask, scene: Scene): Tale | null {
 	const servers = scene.nodesOf("store").filter((node) => log.stopOf(node, stuckUs) === null);
 	const isCutOff = servers.every((to) => silenceClause(scene, { from: owner, to }, stuckUs) !== null);
 	if (stop === null && !isCutOff) return null;
-	const subject = process.tasks === 1 ? "it" : "one of its tasks";
+	const subject = isWholeProcess(task) ? "it" : "one of its tasks";
 	const detail = `${subject} belongs to ${owner}, which ${stop === null ? "reaches no name server" : `is ${stop}`}.`;
 	const reminders = recentMessages(scene, newMessage).filter(
 		(one) => one.to === owner && fieldsOf(one).id === task.id && one.fate !== "delivered",
@@ -125,7 +165,7 @@ function explainNoMachine(process: StoryProcess, scene: Scene): Tale | null {
 	const isUsable = (to: string): boolean =>
 		servers.some((from) => silenceClause(scene, { from, to }, stuckUs) === null);
 	if (nodesOf(workerServiceName).some((node) => !nodesOf("store").includes(node) && isUsable(node))) return null;
-	const { laptop, pid, sinceUs } = process;
+	const { laptop, file, sinceUs } = process;
 	const submission = log
 		.messages(upTo(sinceUs, Math.min(sinceUs, 1_000_000)), runMessage)
 		.findLast(({ from, reply }) => from === laptop && reply?.endUs === sinceUs);
@@ -134,7 +174,10 @@ function explainNoMachine(process: StoryProcess, scene: Scene): Tale | null {
 	return {
 		reasons: [reasonAt(submission?.to ?? laptop, "shell.noMachine", standsStill(process), detail)],
 		path: [
-			{ text: `${laptop} gives process ${pid} to the name servers.`, messages: submission ? [submission] : [] },
+			{
+				text: `${laptop} gives ${titleOf(process, file)} to the name servers.`,
+				messages: submission ? [submission] : [],
+			},
 			{ text: "It keeps asking whether the process has finished.", messages: poll ? [poll] : [] },
 		],
 	};
@@ -143,7 +186,7 @@ function explainNoMachine(process: StoryProcess, scene: Scene): Tale | null {
 export function explainStuckProcess(process: StoryProcess, scene: Scene): Tale | null {
 	const records = scene.log
 		.facts({ fromUs: process.sinceUs, toUs: scene.stuckUs }, jobRecorded)
-		.filter(({ value }) => isOwn(process, value.id));
+		.filter(({ value }) => isOwnRecord(process, value));
 	const stuck = [...Map.groupBy(records, ({ value }) => value.id).values()].flatMap((own): readonly StuckTask[] => {
 		const task = own.at(-1)?.value;
 		if (task === undefined || task.owner === null || own.some(({ value }) => isFinished(value))) return [];
@@ -181,7 +224,7 @@ export function explainWrongResult(process: StoryProcess, scene: Scene): Tale | 
 	return {
 		reasons: [reasonAt(from, "shell.corruptedInput", `${from} works on wrong bytes:`, detail)],
 		path: [
-			...(order ? [{ text: `${order.from} gives ${nameOf(process)} to ${from}.`, messages: [order] }] : []),
+			...(order ? [{ text: `${order.from} gives ${nameOf(process, undefined)} to ${from}.`, messages: [order] }] : []),
 			{ text: `${from} reads ${blockText(process)} from ${source}.`, messages: from === to ? [] : [read] },
 		],
 	};

@@ -6,6 +6,7 @@ import type { RunEvents, Source } from "../../../shared/narration/narration.ts";
 import { RecentMap } from "../../../shared/narration/recent-map.ts";
 import { runsUnixShell } from "../../../shared/plan/node-noun.ts";
 import { jobRecorded } from "../../jobs/fact-names.ts";
+import { isPoolTask, pythonProgram } from "../../jobs/records.ts";
 import { lineTyped } from "../fact-names.ts";
 
 export type TaskRecord = FactValue<typeof jobRecorded>;
@@ -35,6 +36,10 @@ export function unixLaptopsIn({ plan }: RunEvents): readonly number[] {
 }
 
 export const isFinished = ({ state }: TaskRecord): boolean => state !== "queued" && state !== "running";
+
+/** The only task of a process, or the main process of a Python program. */
+export const isWholeProcess = (job: TaskRecord): boolean =>
+	job.task?.home === undefined ? job.task?.count === 1 : job.program === pythonProgram && !isPoolTask(job);
 
 /** The processes that go on after this answer. */
 export function backgroundOf({

@@ -4,7 +4,7 @@ import { joinWithAnd } from "../../../shared/command/wording.ts";
 import type { Reaction, RunEvents } from "../../../shared/narration/narration.ts";
 import { who } from "../../../shared/narration/turning-point.ts";
 import { pluralise } from "../../../shared/plural.ts";
-import type { TaskRecord } from "./processes.ts";
+import { isWholeProcess, type TaskRecord } from "./processes.ts";
 
 /** A task that another machine has taken over, or runs too. */
 export interface Handover {
@@ -38,7 +38,7 @@ function placeText(all: readonly string[], { plan, nodeOf }: Names): string {
 
 /** "process", "task", "50 tasks" */
 function workText(tasks: readonly TaskRecord[]): string {
-	const areWhole = tasks.every(({ task }) => task?.count === 1);
+	const areWhole = tasks.every(isWholeProcess);
 	if (tasks.length === 1) return areWhole ? "process" : "task";
 	return areWhole ? pluralise(tasks.length, "process", "processes") : pluralise(tasks.length, "task");
 }
@@ -49,6 +49,17 @@ const verb = (count: number, plural: string): string => (count === 1 ? `${plural
 export function describeStranded(tasks: readonly TaskRecord[], { nodeOf }: Names): Reaction {
 	const nodes = distinct(tasks.map(({ owner }) => nodeOf(owner ?? "")));
 	return { text: `${who} ${workText(tasks)} ${verb(tasks.length, "stand")} still`, nodes };
+}
+
+/** @param tasks those that were taken from a silent machine, and have no other one yet */
+export function describeDisplaced(tasks: readonly TaskRecord[], { nodeOf }: Names): Reaction {
+	const nodes = distinct(tasks.map(({ task }) => nodeOf(task?.handover?.from ?? "")));
+	const subject = tasks.every(isWholeProcess) ? `${who} ${workText(tasks)}` : `${tasks.length} of ${who} tasks`;
+	return { text: `${subject} ${verb(tasks.length, "wait")} for a free core`, nodes };
+}
+
+export function describeBacklog(count: number): string {
+	return `${pluralise(count, "task")} ${verb(count, "wait")} for a free core`;
 }
 
 export function describeTakeovers(handovers: readonly Handover[], run: Names): Reaction {

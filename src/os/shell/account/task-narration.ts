@@ -3,7 +3,8 @@ import type { Narration, Telling } from "../../../shared/narration/narration.ts"
 import { listText } from "../../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import { type FollowedProcess, Processes, type TaskRecord } from "./processes.ts";
+import { mapOutputsLost } from "../fact-names.ts";
+import { type FollowedProcess, isWholeProcess, Processes, type TaskRecord } from "./processes.ts";
 
 type Reason = "takeover" | "move" | "backup";
 
@@ -29,8 +30,9 @@ function tellBatch({ process, reason, tasks }: Batch, run: Narration): Telling {
 	const textOf = (names: readonly string[]): string =>
 		names.length > 3 ? pluralise(names.length, "machine") : listText(names, "machines");
 	const [from, to] = [textOf(senders), textOf(receivers)];
-	const title = `process ${process.pid} (${process.program})`;
-	const work = tasks[0]?.task?.count === 1 ? title : `${pluralise(tasks.length, "task")} of ${title}`;
+	const programs = [...new Set(tasks.map(({ task }) => task?.file ?? process.program))];
+	const title = `process ${process.pid} (${listText(programs, "programs")})`;
+	const work = tasks.every(isWholeProcess) ? title : `${pluralise(tasks.length, "task")} of ${title}`;
 	const common = { topic: `${reason}s of tasks`, nodes: [...receivers, ...senders].map(run.nodeOf) };
 	switch (reason) {
 		case "takeover": {
@@ -48,6 +50,16 @@ function tellBatch({ process, reason, tasks }: Batch, run: Narration): Telling {
 }
 
 export function narrateTasks(run: Narration): void {
+	run.onFact(mapOutputsLost, ({ pid, machine, blocks: { length } }) =>
+		run.tell({
+			topic: "lost outputs of mappers",
+			tone: "problem",
+			text: `process ${pid} lost the output of ${pluralise(length, "finished mapper")} on ${machine}`,
+			detail: `, so ${length === 1 ? "it has" : "they have"} to run again`,
+			label: "mappers run again",
+			nodes: [run.nodeOf(machine)],
+		}),
+	);
 	let batches: Batch[] = [];
 	new Processes(run, ({ process, task, before }, { atUs }) => {
 		const handover = task.task?.handover ?? null;

@@ -156,6 +156,10 @@ export class ModelSystem implements System {
 		this.downloaded = file;
 	}
 
+	recordSource(): void {
+		// Only the report needs it.
+	}
+
 	/** The model does not run Python. */
 	startPython(): Task<Process<PythonResult>> {
 		return this.#process(({ output, status }) => ({

@@ -1,6 +1,6 @@
 /** The oracles of the processes of a Unix shell. They read the workers' cores and drives, not the placer's records. */
 import { copyHarmed, copyHeld } from "../../../../src/os/files/fact-names.ts";
-import { blockProcessed, coreUsed } from "../../../../src/os/jobs/fact-names.ts";
+import { blockProcessed, coreUsed, jobRecorded } from "../../../../src/os/jobs/fact-names.ts";
 import { fileUsed, lineTyped, routeTaken } from "../../../../src/os/shell/fact-names.ts";
 import { areSilent, arrived, bodyOf, canAnswer, facts, isSet, sent } from "./history.ts";
 import { type Claims, isExactly, namesOf, numberOf, type Oracles, speaks, type Told } from "./oracle.ts";
@@ -25,7 +25,10 @@ function holdersOf(told: Told, block: string): readonly string[] {
 function blocksInWork(told: Told, node: string, file: string): readonly string[] {
 	const cores = new Map(facts(told, coreUsed, node).map(({ body }) => [body.key, body]));
 	const blocks = [...cores.values()].flatMap((core) => ("gone" in core ? [] : (core.block ?? [])));
-	return blocks.filter((block) => isBlockOf(told, block, file));
+	// A user's program reads whole files.
+	const isStalled = sent(told, { name: "jobs.sync", from: node }).some((sync) => bodyOf(sync).activity === "stalled");
+	const stored = isStalled ? facts(told, copyHeld).map(({ body }) => body.key.split("/", 2).join("/")) : [];
+	return [...blocks, ...stored].filter((block) => isBlockOf(told, block, file));
 }
 
 const processOf = (told: Told, pid: string) =>
@@ -39,8 +42,12 @@ function isUnfinished(told: Told, pid: string): Claims {
 
 function wasAssigned(told: Told, pid: string, to: string): Claims {
 	const { firstJob = 0, tasks = 0 } = processOf(told, pid)?.body.process ?? {};
+	const laterIds = facts(told, jobRecorded, "laptop").flatMap(({ body }) =>
+		body.task?.pid === numberOf(pid) && Number(body.id) >= firstJob ? Number(body.id) : [],
+	);
+	const isOwn = (id: number): boolean => (id >= firstJob && id < firstJob + tasks) || laterIds.includes(id);
 	const ids = sent(told, { name: "jobs.new", to }).map((message) => Number(bodyOf(message).id));
-	return { "one of its tasks was sent there": ids.some((id) => id >= firstJob && id < firstJob + tasks) };
+	return { "one of its tasks was sent there": ids.some(isOwn) };
 }
 
 const reachesNameServer = (told: Told, from: string): boolean =>

@@ -4,7 +4,7 @@ import type { Call } from "../call.ts";
 import { isADirectory, noSuchFile } from "../directories.ts";
 import { notFoundStatus, ShellError, shown, unsupported } from "../shell-error.ts";
 
-const sourceBytesMax = 131_072;
+export const sourceBytesMax = 131_072;
 const notRunnableStatus = 126;
 
 export interface ProgramFile {
@@ -27,5 +27,7 @@ export function* readProgram(call: Call, name: string): Task<ProgramFile> {
 	const { path, file } = location;
 	if (file.bytes > sourceBytesMax)
 		unsupported(`${subject}: a program has at most 128KB; keep its data in a file of its own`);
-	return { path, content: yield* call.system.read(path) };
+	const program = { path, content: yield* call.system.read(path) };
+	call.system.recordSource(program);
+	return program;
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeContext, Signal, Task } from "../../../../core/node-api.ts";
 import { joinBytes } from "../../../common/utf8.ts";
-import { changeBegun, changeEnded } from "../../fact-names.ts";
+import { changeBegun, changeEnded, sourceLoaded } from "../../fact-names.ts";
 import type { ClusterFiles } from "../cluster-files.ts";
 import type { FileTurns } from "../file-turns.ts";
 import { RunningLine } from "../running-line.ts";
@@ -121,7 +121,9 @@ export class FileCallQueue {
 			const position = outcome === "refused" ? 0 : (runningLine()?.noteProgramChange() ?? 0);
 			ctx.fact(changeEnded, { outcome, position });
 		}
-		if (!(result instanceof ShellError)) return result;
-		return isInDoubt ? null : failWith(code === "full" ? "ENOSPC" : "EINVAL", result.message);
+		if (result instanceof ShellError)
+			return isInDoubt ? null : failWith(code === "full" ? "ENOSPC" : "EINVAL", result.message);
+		if (result.source !== undefined) ctx.fact(sourceLoaded, { ...result.source, isModule: true });
+		return result;
 	}
 }

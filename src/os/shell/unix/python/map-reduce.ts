@@ -56,7 +56,7 @@ interface Reducer extends StageTask {
 }
 
 /** One for each block. An empty file has one too, because a mapper can print without any input. */
-function splitsOf(start: ProgramStart, { files, partCount }: MapReduceRun, places: readonly Whereabouts[]) {
+function splitsOf(start: ProgramStart, { files, partCount, mapper }: MapReduceRun, places: readonly Whereabouts[]) {
 	const splits = places.flatMap(({ blocks }, fileIndex) => {
 		const { name, path } = required(files[fileIndex], "a file of mapreduce");
 		return (blocks.length === 0 ? [undefined] : blocks).map((placed, index) => {
@@ -68,7 +68,7 @@ function splitsOf(start: ProgramStart, { files, partCount }: MapReduceRun, place
 	return splits.map(({ placed, ...split }, number) => {
 		const near = placed?.places.map(({ machine }) => machine) ?? [];
 		const block = { block: placed?.block ?? null, argument: placed?.bytes ?? 0, near };
-		return { ...split, job: { ...homeTask(start, number), program: mapProgram, ...block } };
+		return { ...split, job: { ...homeTask(start, number, mapper), program: mapProgram, ...block } };
 	});
 }
 
@@ -187,7 +187,11 @@ export class MapReduce extends RunningProgram {
 		this.#reducers = used.map(({ part, maps }, reducer) => {
 			const stage = { kind: "reduce", pid: this.process.pid, reducer, part, maps } as const;
 			const task = this.#addTask(source, stage, `failed as reducer ${reducer + 1} of ${used.length}`);
-			return { ...task, job: { ...homeTask(this.start, task.member.number), program: reduceProgram }, output: [] };
+			return {
+				...task,
+				job: { ...homeTask(this.start, task.member.number, source), program: reduceProgram },
+				output: [],
+			};
 		});
 		if (!this.hasEnded) this.#reducerJobs = this.startChild(this.#reducers.map(({ job }) => job));
 	}
@@ -227,7 +231,9 @@ export class MapReduce extends RunningProgram {
 		const blocks = mappers.map(({ job }) => job.block);
 		this.parts.ctx.fact(mapOutputsLost, { key: `${pid} ${machine}`, pid, machine, blocks });
 		// The placer learns of a crash later than the shuffle does.
-		const tasks = mappers.map(({ job }) => ({ ...job, near: job.near.filter((other) => other !== machine) }));
+		const nearOf = ({ near }: NewTask): readonly string[] => near.filter((other) => other !== machine);
+		const handover = { from: machine, to: null, reason: "takeover" } as const;
+		const tasks = mappers.map(({ job }) => ({ ...job, near: nearOf(job), handover }));
 		this.#repeats = [...this.#repeats, { mappers, jobs: this.startChild(tasks) }];
 		this.#publish();
 	}

@@ -5,6 +5,7 @@ import { required } from "../../../../shared/errors.ts";
 import { Condition } from "../../../common/condition.ts";
 import { processTimer } from "../../../jobs/python/protocol.ts";
 import { type StartInfo, type TaskNews, workersMax } from "../../../jobs/python/system-calls.ts";
+import { poolAdvanced } from "../../fact-names.ts";
 import { retryTimer, retryUs } from "../cluster-files.ts";
 import type { ShellProcess } from "../process-table.ts";
 import type { PythonRun } from "../system.ts";
@@ -26,18 +27,21 @@ export class PythonProgram extends RunningProgram {
 	readonly #run: PythonRun;
 	/** For each task, those that were spawned together with it, and their jobs. */
 	readonly #batches = new WeakMap<Member, { readonly members: readonly Member[]; readonly jobs: ShellProcess }>();
+	#doneCount = 0;
 	#news: TaskNews[] = [];
 	readonly #newsArrived: Condition;
 
 	constructor(start: ProgramStart, run: PythonRun) {
-		super(start, { ...run, tasks: [homeTask(start, 0)], fileIds: [] });
+		super(start, { ...run, tasks: [homeTask(start, 0, run)], fileIds: [] });
 		this.#run = run;
 		this.#newsArrived = new Condition(this.parts.ctx);
 		this.#addProcess(null);
 	}
 
 	override close(): void {
+		const hadTasks = this.members.size > 1;
 		super.close();
+		if (hadTasks) this.#publishPool();
 		this.#newsArrived.notify();
 	}
 
@@ -47,6 +51,7 @@ export class PythonProgram extends RunningProgram {
 		else if (member.number === 0) this.finish(effect.status);
 		else {
 			this.#tell([member.number, effect.status]);
+			this.#doneCount++;
 			this.#endTask(member);
 		}
 	}
@@ -82,8 +87,15 @@ export class PythonProgram extends RunningProgram {
 
 	#endTask(task: Member): void {
 		this.removeMember(task);
+		this.#publishPool();
 		const batch = this.#batches.get(task);
 		if (batch?.members.every(({ streams }) => streams.hasEnded)) this.parts.processes.finish(batch.jobs);
+	}
+
+	#publishPool(): void {
+		const [taskCount, doneCount] = [this.memberCount - 1, this.#doneCount];
+		const stoppedCount = taskCount - doneCount - Math.max(0, this.members.size - 1);
+		this.parts.ctx.fact(poolAdvanced, { key: String(this.process.pid), taskCount, doneCount, stoppedCount });
 	}
 
 	*#spawn(shared: string, payloads: readonly string[]): Task<number> {
@@ -92,10 +104,10 @@ export class PythonProgram extends RunningProgram {
 		const first = this.memberCount;
 		const members = payloads.flatMap((payload) => (this.hasEnded ? [] : this.#addProcess({ shared, payload })));
 		if (this.hasEnded) return first;
-		const jobs = this.startChild(members.map(({ number }) => homeTask(this.start, number)));
+		const jobs = this.startChild(members.map(({ number }) => homeTask(this.start, number, this.#run)));
 		for (const member of members) this.#batches.set(member, { members, jobs });
+		this.#publishPool();
 		yield* jobs.submitted.wait();
-		this.start.line.publishProcess(jobs);
 		return first;
 	}
 

@@ -4,6 +4,7 @@
  */
 import type { PlainValue, Task } from "../../../../core/node-api.ts";
 import { toBase64 } from "../../../../shared/encoding/base64.ts";
+import { oneLine } from "../../../../shared/events/preview.ts";
 import { encodeUtf8 } from "../../../common/utf8.ts";
 import type { StoreClient } from "../../../database/store-client.ts";
 import type { NewTask } from "../../../jobs/assigned/process-client.ts";
@@ -12,6 +13,7 @@ import { killedStatus, type SyncReply, type SyncRequest } from "../../../jobs/py
 import { type StartInfo, workersMax } from "../../../jobs/python/system-calls.ts";
 import { pythonProgram } from "../../../jobs/records.ts";
 import { retryTimer, retryUs } from "../cluster-files.ts";
+import { baseNameOf } from "../directories.ts";
 import type { NewProcess, ProcessTable, ShellProcess } from "../process-table.ts";
 import type { RunningLine } from "../running-line.ts";
 import type { PythonRun, PythonSource } from "../system.ts";
@@ -43,6 +45,8 @@ const heldLengthMax = 33_554_432;
 const seedsMax = 2_147_483_647;
 /** Each program has a range of its own for the results of `os.getpid()`. */
 const pidsPerProgram = 1_000;
+/** All task records are read with one message, so a long name is cut. */
+const taskFileCharsMax = 32;
 
 const killReasons = {
 	output: "The program has printed more than 4 MB. Print less, or write its results to files.",
@@ -62,10 +66,11 @@ export interface Member {
 	readonly unsaved: Map<string, UnsavedWrite[]>;
 }
 
-export function homeTask({ parts, id }: ProgramStart, process: number): NewTask {
+export function homeTask({ parts, id }: ProgramStart, process: number, { main }: PythonSource): NewTask {
+	const file = oneLine(baseNameOf(main.path), taskFileCharsMax).toWellFormed();
 	const home = { node: parts.ctx.self.name, program: id, process };
 	const unused = { argument: 0, firstStep: 0, block: null, near: [], pattern: "", flags: "" };
-	return { program: pythonProgram, steps: 1, home, ...unused };
+	return { program: pythonProgram, steps: 1, home, file, ...unused };
 }
 
 export abstract class RunningProgram {

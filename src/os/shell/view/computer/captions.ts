@@ -10,10 +10,10 @@ import type { Detail } from "../../../../shared/view/shelves.ts";
 import type { CaptionProps, CaptionSource } from "../../../../shared/view/view.ts";
 import { copiesFound, copyHarmed, copyHeld, copyMoving } from "../../../files/fact-names.ts";
 import { planRedundancy } from "../../../files/view/outline.ts";
-import { blockProcessed, coreUsed } from "../../../jobs/fact-names.ts";
+import { blockProcessed, coreUsed, partShuffled } from "../../../jobs/fact-names.ts";
 import { serverState } from "../../../raft/fact-names.ts";
 import { readPublishedVotes } from "../../../raft/view/voters.ts";
-import { fileUsed, lineTyped, routeTaken } from "../../fact-names.ts";
+import { fileUsed, lineTyped, mapOutputsLost, mapReduceAdvanced, poolAdvanced, routeTaken } from "../../fact-names.ts";
 import { readCommandWay, readProcessed } from "./command.ts";
 import { isUsable, readBlockUses, readCopies, readCopyHandovers, toCopyToken } from "./copies.ts";
 import { readFileCard } from "./file-card.ts";
@@ -25,7 +25,8 @@ import { activityEdges, readTimeline } from "./timeline.ts";
 function readComputer(props: CaptionProps): ComputerState {
 	const { plan } = props;
 	const laptop = computerOf(plan)?.laptop ?? -1;
-	const route = selectMemoryFacts(props, routeTaken).find(({ node }) => node === laptop)?.value;
+	const routeEntry = selectMemoryFacts(props, routeTaken).find(({ node }) => node === laptop);
+	const route = routeEntry && { ...routeEntry.value, index: routeEntry.index };
 	const file = selectFacts(props, fileUsed).find(({ node }) => node === laptop)?.value.file ?? undefined;
 	const copies = file === undefined ? [] : readCopies(props, file, laptop);
 	const hasCopy = (node: number, block: string): boolean =>
@@ -80,6 +81,10 @@ export const computerCaptions: CaptionSource = {
 	factNames: [
 		fileUsed,
 		routeTaken,
+		poolAdvanced,
+		mapReduceAdvanced,
+		mapOutputsLost,
+		partShuffled,
 		coreUsed,
 		blockProcessed,
 		copyHeld,

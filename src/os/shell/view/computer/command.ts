@@ -6,16 +6,16 @@ import { selectFacts, type TypedEntry } from "../../../../shared/view/members.ts
 import { namesOf } from "../../../../shared/view/node-shelves.ts";
 import type { CaptionProps } from "../../../../shared/view/view.ts";
 import { blockProcessed } from "../../../jobs/fact-names.ts";
-import type { routeTaken } from "../../fact-names.ts";
-import { computerStrings } from "./strings.ts";
-import type { Tasks } from "./tasks.ts";
+import { mapOutputsLost, type routeTaken } from "../../fact-names.ts";
+import { readProgramWay } from "./own-program.ts";
+import { baseNameOf, computerStrings } from "./strings.ts";
+import { machinesOf, type Tasks } from "./tasks.ts";
 
 const labels = computerStrings.command;
 
-export type Route = TypedEntry<typeof routeTaken>["value"];
+/** With the index of its event. */
+export type Route = TypedEntry<typeof routeTaken>["value"] & { readonly index: number };
 export type ProcessedBlock = TypedEntry<typeof blockProcessed>;
-
-const baseNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
 function hasJob({ process }: Route, job: string): boolean {
 	return process !== null && Number(job) >= process.firstJob && Number(job) < process.firstJob + process.tasks;
@@ -24,8 +24,16 @@ function hasJob({ process }: Route, job: string): boolean {
 /** The blocks that the route's process has finished, each once. */
 export function readProcessed(props: CaptionProps, route: Route | undefined): readonly ProcessedBlock[] {
 	if (route?.kind !== "tasks") return [];
-	const own = selectFacts(props, blockProcessed).filter(({ value }) => hasJob(route, value.job));
-	return [...new Map(own.map((entry) => [entry.value.job, entry])).values()];
+	const losses = selectFacts(props, mapOutputsLost).filter(({ value }) => value.pid === route.process?.pid);
+	const isLost = ({ node, index }: ProcessedBlock): boolean =>
+		losses.some((loss) => loss.index > index && loss.value.machine === props.plan.nodes[node]?.name);
+	// A mapper whose output was lost runs again as a later job.
+	const isRepeat = ({ index }: ProcessedBlock): boolean =>
+		losses.some((loss) => route.index < loss.index && loss.index < index);
+	const own = selectFacts(props, blockProcessed).filter(
+		(entry) => (hasJob(route, entry.value.job) || isRepeat(entry)) && !isLost(entry),
+	);
+	return [...new Map(own.map((entry) => [entry.key, entry])).values()];
 }
 
 export interface Work {
@@ -41,7 +49,7 @@ function readTaskWay({ plan }: CaptionProps, route: Route, { tasks, processed, h
 	const own = [...tasks.running, ...tasks.ended].filter(({ value }) => hasJob(route, value.job));
 	const latest = own.toSorted((a, b) => b.index - a.index).slice(0, 1);
 	const workers = taskCount === 1 ? [...processed, ...latest].slice(0, 1) : [...processed, ...own];
-	const machines = [...new Set(workers.map(({ node }) => node))].sort((a, b) => a - b);
+	const machines = machinesOf(workers);
 	if (machines.length === 0) return { first };
 	const fetchedBytes = processed.reduce((sum, { value }) => sum + value.fetchedBytes, 0);
 	const areBeside = own.every(({ node, value: { block } }) => block !== null && hasCopy(node, block));
@@ -77,7 +85,10 @@ export function readCommandWay(props: CaptionProps, route: Route, work: Work): C
 		case "read":
 		case "write":
 			return readFileWay(props, route);
-		case "tasks":
-			return readTaskWay(props, route, work);
+		case "tasks": {
+			const { process } = route;
+			if (process?.file === undefined) return readTaskWay(props, route, work);
+			return readProgramWay(props, { ...process, file: process.file, index: route.index }, work.tasks);
+		}
 	}
 }

@@ -12,12 +12,14 @@ function propsWith(name: string, ...values: readonly FactEntry["value"][]): Capt
 	return { plan, facts, atUs: 0, nameOf: () => name, statusOf: () => "up" } as unknown as CaptionProps;
 }
 
-test("a core that runs Python claims no progress", () => {
+test("a core names a user's program by its file, and claims no progress for it", () => {
 	const core = { key: "0", job: "1", pid: 3, index: 1, count: 4, block: null, percent: 0, steps: 1 };
 	const started = { ...core, resumedAt: 0, origin: null, elapsedUs: 0 };
-	const props = propsWith(coreUsed, { ...started, program: "python" }, { ...started, program: "primes" });
+	const python = (process: number) => ({ ...started, program: "python", own: { file: "rain.py", process } });
+	const props = propsWith(coreUsed, python(0), python(41), { ...started, program: "primes" });
 	expect(readTasks(props).running.map((task) => toCoreTask(props, task).description)).toEqual([
-		"task 2 of python (process 3) on a1",
+		"rain.py (process 3) on a1",
+		"task 41 of rain.py (process 3) on a1",
 		"task 2 of primes (process 3) on a1, 0% done",
 	]);
 });

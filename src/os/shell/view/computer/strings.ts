@@ -9,6 +9,8 @@ const namedMachinesMax = 3;
 const listAll = (items: readonly (string | number)[]): string =>
 	items.length === 1 ? items.join() : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
 
+export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+
 function nameMachines(names: readonly string[]): readonly string[] {
 	const count = pluralise(names.length, "machine");
 	if (names.length > namedMachinesMax) return [count];
@@ -24,6 +26,12 @@ function shareOfBytes(partBytes: number, wholeBytes: number): string {
 const besideBlocks = ["Map: each task runs where its block is", "Map: tasks run at their blocks", "Map, at the blocks"];
 const fetchedBlocks = ["Map: some tasks had to fetch their block", "Map: some blocks were fetched"];
 
+const blockVerbs = new Map([
+	["grep", "searched"],
+	["map", "mapped"],
+	["mapreduce", "mapped"],
+]);
+
 interface Ends {
 	readonly from: string;
 	readonly to: string;
@@ -34,14 +42,44 @@ interface Count {
 	readonly wantedCount: number;
 }
 
+export interface TaskCounts {
+	readonly doneCount: number;
+	readonly runningCount: number;
+	/** Unfinished, and on no core. */
+	readonly waitingCount: number;
+	readonly stoppedCount: number;
+}
+
+/** "Run them: 32 are done, 16 are running" */
+function progressTexts(step: string, counts: TaskCounts): readonly string[] {
+	const states = [
+		{ count: counts.doneCount, word: "done", verbs: ["is", "are"] },
+		{ count: counts.runningCount, word: "running", verbs: ["is", "are"] },
+		{ count: counts.waitingCount, word: "waiting", verbs: ["is", "are"] },
+		{ count: counts.stoppedCount, word: "stopped", verbs: ["was", "were"] },
+	].filter(({ count }) => count > 0);
+	const whole = states.map(
+		({ count, word, verbs }) => `${formatThousands(count)} ${verbs[count === 1 ? 0 : 1]} ${word}`,
+	);
+	const brief = states.map(({ count, word }) => `${formatThousands(count)} ${word}`);
+	// Three states with their verbs would wrap in the middle of one.
+	const wordings = states.length > 2 ? [brief] : [whole, brief];
+	return [...wordings.map((parts) => `${step}: ${parts.join(", ")}`), brief.join(", ")];
+}
+
 export const computerStrings = {
 	nameServers: { title: "Name servers", name: "the group of name servers" },
 	tasks: {
 		describe: (task: string, { machine, percent }: { readonly machine: string; readonly percent: number | null }) =>
 			`${task} on ${machine}${percent === null ? "" : `, ${percent}% done`}`,
 		lost: (task: string, machine: string) => `${task}, which ${machine} ran when it crashed`,
-		name: (program: string, { pid, index, count }: Record<"pid" | "index" | "count", number>) =>
-			count === 1 ? `${program} (process ${pid})` : `task ${index + 1} of ${program} (process ${pid})`,
+		process: (program: string, pid: number) => `${program} (process ${pid})`,
+		partOf: (task: string, program: string, pid: number) => `${task} of ${program} (process ${pid})`,
+		task: (number: number) => `task ${number}`,
+		/** "map 12", "m12" */
+		stage: (stage: string, number: number) => [`${stage} ${number}`, `${stage[0]}${number}`] as const,
+		main: (file: string) => [file, file.replace(/(?<=.)\.py$/, ""), "main"] as const,
+		from: (task: string, machine: string) => [`${task} from ${machine}`, `from ${machine}`],
 		resumed: (percent: number) => [`resumed at ${percent}%`, "resumed"],
 		restarted: ["started again"],
 		backup: ["backup task", "backup"],
@@ -76,7 +114,7 @@ export const computerStrings = {
 		receives: "gets a copy",
 		done: (verb: string) => `${verb} here`,
 		active: (verb: string) => `being ${verb}`,
-		verb: (program: string) => (program === "grep" ? "searched" : "counted"),
+		verb: (program: string) => blockVerbs.get(program) ?? "counted",
 		block: (index: number, path: string) => `block ${index + 1} of ${path}`,
 		describe: (block: string, machine: string, state: string | undefined) =>
 			`${block} on ${machine}${state === undefined ? "" : ` (${state})`}`,
@@ -107,6 +145,33 @@ export const computerStrings = {
 		read: (names: readonly string[]) => nameMachines(names).map((machines) => `Read it from ${machines}`),
 		write: (names: readonly string[]) => nameMachines(names).map((machines) => `Write it to ${machines}`),
 		run: (names: readonly string[]) => nameMachines(names).map((machines) => `Run it on ${machines}`),
+		startOwn: (file: string, tasks: number) =>
+			tasks === 0
+				? [`Start ${file}`, "Start the program"]
+				: [`Start ${file} and its ${pluralise(tasks, "task")}`, `Start ${file}`, `Start ${pluralise(tasks, "task")}`],
+		pool: (counts: TaskCounts) => progressTexts("Run them", counts),
+		startMapReduce: (mapper: string, reducer: string) => [
+			`Start ${mapper} and ${reducer}`,
+			`Start ${mapper}`,
+			"Start mapreduce",
+		],
+		map: (counts: TaskCounts) => progressTexts("Map", counts),
+		shuffle: {
+			fetching: (reducers: number) => [
+				`Shuffle: the lines go to ${pluralise(reducers, "reducer")}, by key`,
+				`Shuffle to ${pluralise(reducers, "reducer")}`,
+			],
+			waiting: ["Shuffle: waiting for the repeated mappers", "Shuffle: waiting"],
+			stopped: ["Shuffle and reduce: stopped", "Reduce: stopped"],
+			done({ bytes, doneCount, count }: Record<"bytes" | "doneCount" | "count", number>): readonly string[] {
+				const size =
+					bytes < bytesPerKilobyte
+						? pluralise(bytes, "byte")
+						: `${formatThousands(Math.ceil(bytes / bytesPerKilobyte))} KB`;
+				const progress = `${doneCount} of ${count} done`;
+				return [`Shuffle ${size}, then reduce: ${progress}`, `Shuffle, reduce: ${progress}`, `Reduce: ${progress}`];
+			},
+		},
 		spread: ["Each task gets a free core"],
 		beside: besideBlocks,
 		reduce: (results: number) => [`Reduce: combine the ${results} results`, `Reduce ${results} results`, "Reduce"],

@@ -34,6 +34,11 @@ const nameOf = ({ plan }: CaptionProps, node: number): string => plan.nodes[node
 /** The index of a block in its file, from its name `FILE/INDEX`. */
 export const blockIndexOf = (block: string): number => Number(block.slice(block.lastIndexOf("/") + 1));
 
+/** Ascending, each once. */
+export function machinesOf(entries: readonly { readonly node: number }[]): readonly number[] {
+	return [...new Set(entries.map(({ node }) => node))].sort((a, b) => a - b);
+}
+
 export function readTasks(props: CaptionProps): Tasks {
 	const { atUs, cluster, statusOf } = props;
 	const all = selectFacts(props, coreUsed);
@@ -54,30 +59,60 @@ export function readTasks(props: CaptionProps): Tasks {
 	return { running, lost: all.filter(isRecentlyLost), ended };
 }
 
+interface TaskName {
+	/** For a sentence. */
+	readonly name: string;
+	/** For a pill, from the longest. */
+	readonly texts: readonly [string, ...string[]];
+	/** It is a process by itself, or the main process of a user's program. */
+	readonly isWhole: boolean;
+}
+
+function nameTask({ program, pid, index, count, block, own }: TaskEntry["value"]): TaskName {
+	if (own !== undefined && program !== "python") {
+		const number = (program === "map" ? own.process : index) + 1;
+		const name = labels.partOf(`${program} ${labels.task(number)}`, own.file, pid);
+		return { name, texts: labels.stage(program, number), isWhole: false };
+	}
+	if (own?.process === 0) return { name: labels.process(own.file, pid), texts: labels.main(own.file), isWhole: true };
+	if (own !== undefined) {
+		const task = labels.task(own.process);
+		return { name: labels.partOf(task, own.file, pid), texts: [task, String(own.process)], isWhole: false };
+	}
+	if (count === 1) return { name: labels.process(program, pid), texts: [program], isWhole: true };
+	const number = String((block === null ? index : blockIndexOf(block)) + 1);
+	return {
+		name: labels.partOf(labels.task(index + 1), program, pid),
+		texts: [`${program} ${number}`, block === null ? program : number, number],
+		isWhole: false,
+	};
+}
+
 export function toCoreTask(props: CaptionProps, { node, key, index: event, value }: TaskEntry): CoreTask {
-	const { program, index, count, origin } = value;
-	const percent = Math.floor(value.percent);
-	const knownPercent = program === "python" ? null : percent;
-	const task = labels.name(program, value);
+	const { origin } = value;
+	const { name: task, texts, isWhole } = nameTask(value);
+	const percent = value.own === undefined ? Math.floor(value.percent) : null;
 	const machine = nameOf(props, node);
 	const isLost = props.statusOf(node) === "down";
-	const number = String((value.block === null ? index : blockIndexOf(value.block)) + 1);
-	// Without its number, a task would look like the main process of its Python program.
-	const shortText = program === "python" ? `py ${number}` : value.block === null ? program : number;
+	const hasOriginText = origin?.reason === "takeover" && !isWhole && !isLost;
 	return {
 		core: Number(key),
-		texts: count === 1 ? [program] : [`${program} ${number}`, shortText, number],
+		texts: hasOriginText ? [...labels.from(texts[0], origin.from), ...texts] : texts,
 		percent,
 		state: isLost ? "lost" : (origin?.reason ?? "running"),
-		description: isLost ? labels.lost(task, machine) : labels.describe(task, { machine, percent: knownPercent }),
+		description: isLost ? labels.lost(task, machine) : labels.describe(task, { machine, percent }),
 		event,
 	};
 }
 
-function notesOf({ origin, program, resumedAt, steps }: TaskEntry["value"]): Pick<Handover, "notes" | "namedNotes"> {
+function notesOf(task: TaskEntry["value"]): Pick<Handover, "notes" | "namedNotes"> {
+	const { origin, program, own, resumedAt, steps } = task;
 	if (origin?.reason === "backup") return { notes: labels.backup, namedNotes: labels.backup.slice(0, 1) };
 	const notes = resumedAt === 0 ? labels.restarted : labels.resumed(Math.floor((100 * resumedAt) / steps));
-	return { notes, namedNotes: labels.named(program, notes, resumedAt > 0) };
+	return {
+		notes,
+		namedNotes: labels.named(own === undefined ? program : nameTask(task).texts[0], notes, resumedAt > 0),
+	};
 }
 
 /** @param latestPid the backups of this process stay after they have ended, because they last only a moment */
@@ -102,7 +137,7 @@ export function readTaskHandovers(
 		const from = vertexOf(value.origin.from);
 		if (from === undefined || from === to || hasNeverRun(value, from)) return [];
 		const ends = { from: value.origin.from, to: nameOf(props, to) };
-		const description = labels.handovers[kind](labels.name(value.program, value), ends);
+		const description = labels.handovers[kind](nameTask(value).name, ends);
 		return [{ kind, from, to, atUs, ...notesOf(value), description }];
 	});
 }

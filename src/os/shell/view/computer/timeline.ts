@@ -21,7 +21,7 @@ function describeLine({ key, value: { line, word = line } }: TypedEntry<typeof l
 }
 
 function describeTasks({ plan }: CaptionProps, cores: readonly TaskEntry[]): Caption {
-	const programs = [...new Set(cores.map(({ value }) => value.program))].sort().join(" + ");
+	const programs = [...new Set(cores.map(({ value }) => value.own?.file ?? value.program))].sort().join(" + ");
 	const origins = cores.flatMap(({ value: { origin } }) => (origin?.reason === "takeover" ? origin.from : []));
 	const names = [...new Set(origins)].sort();
 	const common = { summary: labels.busy, tone: "good" } as const;

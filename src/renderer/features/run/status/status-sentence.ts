@@ -151,8 +151,9 @@ function userDrafts(situation: Situation): readonly Draft[] {
 		const faults = faultCount === 0 ? [labels.repaired] : faultWordings(situation);
 		return faults.map((fault) => [fault, describeWork(verdict)]);
 	}
-	if (faultCount === 0) return [[user.text]];
-	const findings = user.reaction === null ? [] : [`${user.reaction}, and ${user.text}`, user.reaction];
+	const news = faultCount === 0 ? user.backlog : (user.reaction ?? user.backlog);
+	const findings = news === null ? [] : [`${news}, and ${user.text}`, news];
+	if (faultCount === 0) return [...findings, user.text].map((finding) => [finding]);
 	return [...findings, user.text].flatMap((finding) => faultWordings(situation).map((fault) => [fault, finding]));
 }
 
