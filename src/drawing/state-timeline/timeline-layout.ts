@@ -25,6 +25,7 @@ import { pinRowPx } from "./pin-row.ts";
 import { choosePoints, distinctPoints } from "./point-choice.ts";
 import { badgeRowPx, layOutPointList, type NumberedPoint, numberPoints, placeBadges } from "./point-marks.ts";
 import { segmentNodes } from "./segments.ts";
+import { type SpareRow, tilesByLane } from "./spare-rows.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
 import { linearAxis } from "./time-axis.ts";
 import type { StateTimelineData, TimelinePoint, TimeSpan } from "./timeline-data.ts";
@@ -57,6 +58,8 @@ export interface StateTimelineInput {
 	readonly nodeGroups?: readonly NodeGroup[] | undefined;
 	/** Of the user's notes, ascending. */
 	readonly pins?: readonly DiagramPin[] | undefined;
+	/** The window leaves a row for the tile of each group's spares, unless lanes would have to merge for it. */
+	readonly offersSpares?: boolean;
 	/** Leaves room for a heading. */
 	readonly topPx?: number;
 	/** Further sentences of the note. */
@@ -72,6 +75,7 @@ export interface StateTimelineLayout extends Sheet, Pick<StateTimelineInput, "da
 	/** They are not among the marks, because their colour depends on the time of the cursor. */
 	readonly titles: readonly GroupTitle[];
 	readonly workRowCount: number;
+	readonly spareTiles: readonly SpareRow[];
 	readonly groups: readonly LaneGroup[];
 	/** With the rows of the network and the cluster. */
 	readonly lanes: readonly PlacedLane[];
@@ -102,7 +106,7 @@ interface Attempt extends StateTimelineInput, Sheet {
 	readonly points: readonly NumberedPoint[];
 }
 
-interface LaneSection extends Section, Pick<StateTimelineLayout, "groups" | "arrows" | "titles"> {
+interface LaneSection extends Section, Pick<StateTimelineLayout, "groups" | "arrows" | "titles" | "spareTiles"> {
 	readonly rows: readonly MarkedLane[];
 	readonly undrawnFaultCount: number;
 }
@@ -135,11 +139,16 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 	// The window's gaps can be wide, so they are shared between both sides of a lane.
 	const leadPx = columns === undefined ? 0 : density.gapPx / 2;
 	bottomPx += leadPx;
+	const tiles = attempt.offersSpares && closeUp === null ? tilesByLane(groups, attempt) : undefined;
 	const places = groups.map((group, i) => {
 		const next = groups[i + 1];
 		const belowPx =
 			next === undefined ? density.gapPx - leadPx : gapPx + (indexOf(next) === indexOf(group) ? 0 : groupGapPx);
-		return { group, box: takeRow(lanePx, belowPx) };
+		const box = takeRow(lanePx, gapPx);
+		const left = columns?.symbolLeftPx ?? 0;
+		const spareTiles = (tiles?.get(i) ?? []).map((tile) => ({ ...tile, box: { ...takeRow(lanePx, gapPx), left } }));
+		bottomPx += belowPx - gapPx;
+		return { group, box, spareTiles };
 	});
 	const frame = columns === undefined ? null : placeGroups(attempt, nodeGroups, places);
 	const arrows = layOutArrows({
@@ -169,6 +178,7 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 		arrows,
 		bottomPx,
 		titles: frame?.titles ?? [],
+		spareTiles: places.flatMap(({ spareTiles }) => spareTiles),
 		groups: closeUp === null && nodes === undefined && density.foldsEqualLanes ? groups : previous,
 		marks: [
 			...(frame === null ? [] : [frame.lines]),
@@ -272,7 +282,7 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 		...[section, work, scale, list, key, footnote].flatMap((each) => each.marks),
 		...badges,
 	];
-	const { groups, arrows, titles } = section;
+	const { groups, arrows, titles, spareTiles } = section;
 	return {
 		plan,
 		data,
@@ -282,6 +292,7 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 		columns,
 		axisTopPx,
 		titles,
+		spareTiles,
 		workRowCount: Math.round((work.bottomPx - section.bottomPx) / density.workRowPx),
 		groups,
 		lanes,
@@ -295,8 +306,9 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 }
 
 /** Gives each node a lane if they all fit, merges no more lanes than it must, and then fills the height. */
-function layOutForWindow(input: StateTimelineInput): StateTimelineLayout {
-	const { data, heightPxMax, nodes } = input;
+function layOutForWindow(given: StateTimelineInput): StateTimelineLayout {
+	const { data, heightPxMax, nodes } = given;
+	let input = given;
 	const isCloseUp = data.closeUp !== null;
 	const canFold = !isCloseUp && nodes === undefined;
 	const countLanes = ({ lanes }: StateTimelineLayout): number => lanes.filter((lane) => lane.nodes.length > 0).length;
@@ -305,6 +317,10 @@ function layOutForWindow(input: StateTimelineInput): StateTimelineLayout {
 	const folded = (lanesMax: number): Density => ({ ...windowDensity, foldsEqualLanes: true, lanesMax });
 	let density = canFold && serverCount > roomCount ? folded(roomCount) : windowDensity;
 	let layout = layOut(prepareAttempt(input, density));
+	if (layout.spareTiles.length > 0 && layout.heightPx > heightPxMax) {
+		input = { ...given, offersSpares: false };
+		layout = layOut(prepareAttempt(input, density));
+	}
 	if (canFold && layout.heightPx > heightPxMax) {
 		const excessCount = Math.ceil((layout.heightPx - heightPxMax) / windowPitchPxMin);
 		density = folded(Math.max(foldedLanesMin, countLanes(layout) - excessCount));
@@ -313,7 +329,8 @@ function layOutForWindow(input: StateTimelineInput): StateTimelineLayout {
 	// The heights are rounded up.
 	const sparePx = Math.floor(heightPxMax) - layout.heightPx - 1;
 	if (sparePx <= 0) return layout;
-	const room = { sparePx, laneCount: countLanes(layout), workRowCount: layout.workRowCount, isCloseUp };
+	const laneCount = countLanes(layout) + layout.spareTiles.length;
+	const room = { sparePx, laneCount, workRowCount: layout.workRowCount, isCloseUp };
 	return layOut(prepareAttempt(input, fillRoom(density, room)));
 }
 

@@ -1,4 +1,5 @@
 /** What only the window's timeline has around its lanes: the drawing's groups, room for symbols, and a grid. Pure. */
+
 import { groupAdjacent } from "../../shared/group-by.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { NodeGroup } from "../../shared/view/outline.ts";
@@ -6,6 +7,7 @@ import type { Box } from "../geometry/boxes.ts";
 import { wrapWords } from "../text/fit.ts";
 import { groupIndexOf, type LaneGroup } from "./lane-groups.ts";
 import { type Mark, type NameColumns, nameGapPx, placeText, type Sheet, type TextMark } from "./marks.ts";
+import type { SpareRow } from "./spare-rows.ts";
 import { type MeasureText, windowTextPx } from "./timeline-style.ts";
 
 /** Above the lanes, for the user's faults and the time of the cursor. */
@@ -58,7 +60,7 @@ export interface GroupTitle {
 export function placeGroups(
 	sheet: Sheet,
 	groups: Groups,
-	places: readonly { readonly group: LaneGroup; readonly box: Box }[],
+	places: readonly { readonly group: LaneGroup; readonly box: Box; readonly spareTiles: readonly SpareRow[] }[],
 ): { readonly titles: readonly GroupTitle[]; readonly lines: Mark } {
 	const indexed = places.map((place) => ({ ...place, index: groupIndexOfLane(groups, place.group) }));
 	const blocks = groupAdjacent(indexed, (a, b) => a.index === b.index);
@@ -80,7 +82,8 @@ export function placeGroups(
 		};
 	});
 	const strokes = blocks.slice(1).map(([{ box }], i) => {
-		const y = Math.round((box.top + (blocks[i]?.at(-1)?.box.bottom ?? box.top)) / 2) + 0.5;
+		const above = blocks[i]?.at(-1);
+		const y = Math.round((box.top + ((above?.spareTiles.at(-1) ?? above)?.box.bottom ?? box.top)) / 2) + 0.5;
 		return [titleLeftPx, y, sheet.axis.rightPx, y];
 	});
 	return { titles, lines: { kind: "lines", strokes, colour: "line", widthPx: 1 } };

@@ -1,4 +1,5 @@
 /** The timeline's canvas and its pointer and keyboard handling. */
+
 import { ChevronDown, ChevronUp } from "lucide-react";
 import {
 	type CSSProperties,
@@ -16,6 +17,7 @@ import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { Diagram } from "./diagram.ts";
 import type { KeyStep } from "./picture.ts";
+import { SpareTiles } from "./SpareTiles.tsx";
 
 const labels = strings.timeline;
 /** Dragging a lane this close to an edge scrolls the lanes. */
@@ -118,6 +120,7 @@ export function DiagramCanvas({
 				onDoubleClick={onDoubleClick}
 				onKeyDown={(event) => diagram !== null && onDiagramKey(event, diagram, run, announce)}
 			/>
+			{diagram !== null && <SpareTiles diagram={diagram} />}
 			<OffscreenLanes diagram={diagram} />
 			{diagram?.picture.error && (
 				<div className="timeline-error" role="alert">

@@ -22,7 +22,7 @@ import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import { readPalette } from "../../../state/theme.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { isPlaying, isSlowMotion, shownUs } from "../state/run-state.ts";
+import { isAtEnd, isPlaying, isSlowMotion, shownUs } from "../state/run-state.ts";
 import { LaneScroll, type LaneViewport } from "./lane-scroll.ts";
 import type { KeyStep, Picture, PictureHost, PointerTarget } from "./picture.ts";
 import { type LoadedStates, StateFeed } from "./state-feed.ts";
@@ -91,7 +91,8 @@ export class StatePicture implements Picture {
 		// Until the next response, the messages of a much wider range would choose the wrong lanes and note.
 		const isOutdated = data.toUs - data.fromUs > (scale.toUs - scale.fromUs) * outdatedSpanRatio;
 		const closeUp = isSteady && !isOutdated && !isWholeRun && zoomMode !== "wholeRun" ? data.closeUp : null;
-		const hasNewContent = this.#contentInputs.hasChanged(data, closeUp, size, state.pinnedNotes);
+		const offersSpares = state.mode === "working" && !isAtEnd(state);
+		const hasNewContent = this.#contentInputs.hasChanged(data, closeUp, size, state.pinnedNotes, offersSpares);
 		const hasNewRange = this.#rangeInputs.hasChanged(scale.fromUs, scale.toUs);
 		if (!hasNewContent && !hasNewRange) return;
 		const isSameView = !this.#foldInputs.hasChanged(isWholeRun, request.lanes);
@@ -102,6 +103,7 @@ export class StatePicture implements Picture {
 			data: { ...data, closeUp },
 			style: "window",
 			nodeGroups,
+			offersSpares,
 			widthPx: size.width,
 			heightPxMax: size.height,
 			measure: (text, isBold) => surface.widthOf(text, { sizePx: windowTextPx, weight: isBold ? 700 : 400 }),
