@@ -1,6 +1,8 @@
 /** The tiles that stand for spares, and the balancer's fan, judged by what is painted and by what a click hits. */
+
 import { describe, expect, test } from "vitest";
 import { centreOf, inflate, type Size } from "../../../src/drawing/geometry/boxes.ts";
+import { endOf, interpolate, type Point, startOf } from "../../../src/drawing/geometry/points.ts";
 import { offSparesIn } from "../../../src/drawing/topology/spare-tiles.ts";
 import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";
 import { required } from "../../../src/shared/errors.ts";
@@ -24,6 +26,13 @@ function pictureOf(plan: Plan, commands: readonly string[], size: Size, showsWir
 	return { layout, scene, texts, tiles, names };
 }
 
+/** Of a line that runs from left to right. */
+function levelAt(line: readonly Point[], x: number): number {
+	const next = line.findIndex((point) => point.x > x);
+	const [from, to] = [required(line[next - 1], "a point"), required(line[next], "a point")];
+	return interpolate(from, to, (x - from.x) / (to.x - from.x)).y;
+}
+
 describe.each(Object.entries(flowCanvases))("at %s", (_name, size) => {
 	test.each([5, 6, 7, 8, 9, 10])("the balancer has an arrow to each of %i servers, in one column", (count) => {
 		const added = servers(count)
@@ -37,6 +46,11 @@ describe.each(Object.entries(flowCanvases))("at %s", (_name, size) => {
 		expect(new Set(nodes.map((node) => layout.vertices[node]?.x)).size).toBe(1);
 		expect(nodes.map((node) => layout.flowView?.laneOf(1, node)?.to.name)).toEqual(servers(count));
 		expect(layout.edges).toHaveLength(count + 1);
+		const lines = nodes.map((node) => required(layout.flowView?.laneOf(1, node), "a lane").points);
+		for (let x = Math.max(...lines.map((line) => startOf(line).x)); x < endOf(lines[0] ?? []).x - 1; x += 4) {
+			const levels = lines.map((line) => Math.round(levelAt(line, x)));
+			expect(levels, `the order of the arrows at ${x}`).toEqual(levels.toSorted((a, b) => a - b));
+		}
 		expect(texts.filter(({ text }) => /^\d+% busy$/.test(text))).toHaveLength(count - 1);
 		expect(texts.filter(({ text }) => /^[1-9]\d*$/.test(text)).length).toBeGreaterThanOrEqual(count - 1);
 		expect(texts.filter(({ text }) => text === "down")).toHaveLength(1);

@@ -60,8 +60,8 @@ export const nodesOf = (end: End): readonly number[] => (isFrame(end) ? end.node
 const bodyOf = (end: End): Box => (isFrame(end) ? end.box : end.body);
 const boxPort = (box: Box): Port => ({ box, isInside: (point) => contains(box, point) });
 
-const overhangOf = (end: End): number =>
-	isFrame(end) || end.queue
+const overhangOf = (end: End, port: Box): number =>
+	isFrame(end) || end.queue === port
 		? 0
 		: Math.max(0, Math.min(end.label.right - end.body.right, end.body.left - end.label.left));
 
@@ -204,7 +204,7 @@ export function routeLine(board: RoutingBoard, from: End, to: End): readonly Poi
 	const firstAxis = isInOneFrame ? "x" : board.axis;
 	const junctionOf = (end: End, { box }: Port): Junction => ({
 		box,
-		overhangPx: (board.partners.get(end)?.size ?? 0) >= lead.fanSizeMin ? overhangOf(end) : 0,
+		overhangPx: (board.partners.get(end)?.size ?? 0) >= lead.fanSizeMin ? overhangOf(end, box) : 0,
 		partners: [...(board.partners.get(end) ?? [])].map((partner) => centreOf(bodyOf(partner))),
 	});
 	const [source, target] = [junctionOf(from, ports[0]), junctionOf(to, ports[1])];
