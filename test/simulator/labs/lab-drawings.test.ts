@@ -24,6 +24,7 @@ import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawi
 import { hasManyServers } from "../../../src/renderer/views/drawing/server-loads.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { sample, seedCount } from "../../support/depth.ts";
+import { flowCanvases } from "../../support/drawing/flow-picture.ts";
 import {
 	centresOf,
 	layoutProblems,
@@ -35,9 +36,9 @@ import { labIds, labPlan, labText } from "../../support/runs/lab-run.ts";
 
 /** Above the controls in its corners. `zoomMin` allows the fullest labs to be drawn smaller than the smallest style. */
 const canvases: readonly (Size & { readonly name: string; readonly zoomMin: number })[] = [
-	{ name: "1280x720", width: 800, height: 520, zoomMin: 1 },
-	{ name: "1024x768", width: 600, height: 580, zoomMin: 1 },
-	{ name: "1280x720 above the timeline", width: 800, height: 300, zoomMin: 0.5 },
+	{ name: "1280x720", ...flowCanvases["1280x720"], zoomMin: 1 },
+	{ name: "1024x768", ...flowCanvases["1024x768"], zoomMin: 1 },
+	{ name: "a low stage", width: 800, height: 300, zoomMin: 0.5 },
 ];
 /** The wiring of ten racks with 50 machines each is drawn smaller by this factor. Its racks have full size. */
 const wiringZooms: { readonly [lab: string]: number } = { "one-computer-500": 0.6 };
@@ -178,7 +179,7 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 			expect(layoutProblems(withoutHiddenEdges(inLesson))).toEqual([]);
 			// Outside walkthroughs, a lesson draws many web servers as a grid.
 			if (!hasManyServers(plan)) expect(inLesson.size).toEqual(lessonCanvas);
-			const exported = layOutForExport(plan, outlineLab(plan, captionsByName));
+			const exported = layOutForExport(plan, outlineLab(plan, captionsByName), { offSpares: [] });
 			expect(layoutProblems(withoutHiddenEdges(exported))).toEqual([]);
 			const isOmitted = (vertex: number): boolean =>
 				(exported.vertices[vertex]?.item.kind ?? "summary") === "summary" &&
@@ -192,7 +193,7 @@ test.each(["budget-pdf", "front-door", "one-box-or-many", "quorum-of-three", "sp
 	"%s keeps the order of its positions",
 	(lab) => {
 		const plan = labPlan(lab);
-		const { vertices } = layOutTopology({ plan, size: { width: 576, height: 544 }, hasLoad: true });
+		const { vertices } = layOutTopology({ plan, size: flowCanvases["1024x768"], hasLoad: true });
 		const nodes = plan.nodes.map(({ position = [0, 0] }, node) => ({
 			position,
 			drawn: [vertices[node]?.x ?? 0, vertices[node]?.y ?? 0],

@@ -17,8 +17,8 @@ import { labIds, labPlan, labText, variantsOf } from "../../support/runs/lab-run
 
 /** Half of a window of 1024 by 768, and of 1280 by 720. */
 const stages: readonly Size[] = [
-	{ width: 511, height: 550 },
-	{ width: 639, height: 502 },
+	{ width: 511, height: 518 },
+	{ width: 639, height: 460 },
 ];
 
 function sideOf(plan: Plan, other: Plan): LayOutSide {

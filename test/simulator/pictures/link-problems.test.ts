@@ -9,9 +9,8 @@ import { labPlan } from "../../support/runs/lab-run.ts";
 const plan = labPlan("split-brain", { freePlay: true, parameters: { clock: "time-of-day" } });
 const { scene } = required(snapshotsOf(plan, ["2s clock server-2 +4s"], [5_000_000])[0], "a snapshot");
 const halves = [
-	{ width: 511, height: 550 },
-	{ width: 639, height: 502 },
-	{ width: 639, height: 450 },
+	{ width: 511, height: 518 },
+	{ width: 639, height: 460 },
 ];
 
 test.each([...halves, ...Object.values(flowCanvases)])(
