@@ -10,6 +10,11 @@ const { driver, openRun } = setUpWindow();
 
 /** Unlike the driver's `positionOf`, it leaves the details closed. */
 async function pointOf(node: number): Promise<{ readonly x: number; readonly y: number }> {
+	// A spare has a place only once it is the next one.
+	await driver.page.waitForFunction((id) => {
+		const { cy } = (document.querySelector(".topology-graph") as unknown as { _cyreg: { cy: Core } })._cyreg;
+		return cy.getElementById(id).nonempty();
+	}, `n${node}`);
 	await driver.waitForFrames(2);
 	return driver.page.locator(".topology-graph").evaluate((element, id) => {
 		const box = element.getBoundingClientRect();

@@ -50,11 +50,18 @@ const stateWordIn = (parent: Element | undefined): string =>
 /** A rate counts the deliveries of the period that the table names. A node that is not up has no rate and no load. */
 function checkNodeTable(table: Element, moment: Moment, { plan, events }: RunTruth): void {
 	const rows = rowsOf(table, "Node");
-	expect(rows.map(([, name]) => textOf(name))).toEqual(plan.nodes.map(({ name }) => name));
+	// A random lab has at most one spare.
+	const isOff = (node: number): boolean => moment.nodes[node]?.status === "off";
+	const names = plan.nodes.map(({ name }, node) => (isOff(node) ? "Add a server" : name));
+	expect(rows.map(([, name]) => textOf(name))).toEqual(names);
 	const period = /(\d+) s to (\d+) s/.exec(textOf(descendants(table, "p")[0]));
 	const [fromUs = 0, toUs = 0] = (period?.slice(1) ?? []).map((seconds) => Number(seconds) * 1_000_000);
 	expect(toUs, "the end of the rates' period").toBe(Math.floor(moment.atUs / 1_000_000) * 1_000_000);
 	for (const [node, [, , state, load, rate]] of rows.entries()) {
+		if (isOff(node)) {
+			expect(textOf(state)).toBe(`switches n${node} on`);
+			continue;
+		}
 		expect(stateWordIn(state), `the state of n${node}`).toBe(nodeWord(moment, node));
 		const own = events.filter((event) => event.node === node && event.atUs >= fromUs && event.atUs <= moment.atUs);
 		const isUp = moment.nodes[node]?.status === "up";

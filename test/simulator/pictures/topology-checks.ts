@@ -53,10 +53,16 @@ function legendWord(svg: Element, { colour, dash }: Outline): string {
 	return entry === undefined ? "not in the legend" : textOf(entry);
 }
 
+const isOff = ({ nodes }: Moment, node: number): boolean => nodes[node]?.status === "off";
+
 function checkLinkLines(svg: Element, drawing: Element, layout: Layout, plan: Plan, moment: Moment): void {
 	const outlines = outlinesOf(drawing).filter(({ widthPx }) => widthPx < strandDistancePxMax);
 	for (const [link, { name, a, b }] of plan.links.entries()) {
 		const route = layout.routeOf(link);
+		if (isOff(moment, a) || isOff(moment, b)) {
+			expect(route, `the line of ${name}, to a spare`).toEqual([]);
+			continue;
+		}
 		const ends = [required(route[0], `the line of ${name}`), route.at(-1) as Point] as const;
 		const words = [ends, ends.toReversed()].map(([from, to]) => {
 			const covering = outlines.filter(({ polylines: [points = []] }) => {
@@ -96,8 +102,10 @@ function checkNodeStates(svg: Element, drawing: Element, layout: Layout, moment:
 		});
 	});
 	const states = moment.nodes.map((_, node) => `n${node} ${nodeWord(moment, node)}`);
-	expect(signs.sort(), "signs of the nodes").toEqual(states.filter((state) => !state.endsWith(" up")));
+	expect(signs.sort(), "signs of the nodes").toEqual(states.filter((state) => !/ (up|off)$/.test(state)));
 	const labels = labelsOf(drawing);
+	const tiles = labels.filter(({ text }) => text.startsWith("Add a "));
+	expect(tiles, "the tile of the spare").toHaveLength(states.filter((state) => state.endsWith(" off")).length);
 	const names = labels.filter(({ text }) => /^n\d$/.test(text));
 	for (const label of labels.filter(({ text }) => nodeWords.includes(text))) {
 		const [nearest] = names.toSorted((a, b) => distancePx(a, label) - distancePx(b, label));
@@ -119,7 +127,8 @@ function checkDescription(svg: Element, plan: Plan, moment: Moment): void {
 }
 
 export function checkTopologySvg(svg: Element, plan: Plan, moment: Moment): void {
-	const layout = layOutForExport(plan, outlineLab(plan, captionsByName)).withPartition(
+	const offSpares = [...moment.nodes.keys()].filter((node) => isOff(moment, node));
+	const layout = layOutForExport(plan, outlineLab(plan, captionsByName), { offSpares }).withPartition(
 		moment.groups.length === 0 ? null : moment.groups,
 	);
 	const drawing = required(

@@ -3,6 +3,7 @@
 import type { Size } from "../../../src/drawing/geometry/boxes.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
+import { offSparesIn } from "../../../src/drawing/topology/spare-tiles.ts";
 import { paintStory, type StoryPicture } from "../../../src/drawing/topology/story/story-painter.ts";
 import { describeScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { readUs, recordAtWord } from "../../../src/shared/events/event-record.ts";
@@ -16,7 +17,7 @@ export function drawStory({ plan, events }: ToldRun, picture: StoryPicture, size
 	for (const { words, index } of events)
 		if (readUs(words, recordAtWord) <= picture.story.atUs) projection.apply(words, 0, index);
 	const view = projection.snapshot();
-	const whole = layOutRun(plan, size);
+	const whole = layOutRun(plan, size, { offSpares: offSparesIn(view) });
 	const layout = whole.withPartition(view.partition);
 	const scene = describeScene({ plan, view, nodeRoles: noNodeRoles, skewsUs: [] });
 	const surface = new SvgSurface("story");

@@ -14,12 +14,11 @@ const labels = strings.workspace;
 export function LinkTable({ filter, onMenu }: TableProps): ReactElement {
 	const run = useRun();
 	const links = useRunState((state) => state.listed?.view.links);
-	const nodes = useRunState((state) => state.listed?.view.nodes);
 	const selection = useRunState((state) => state.selection);
 	const names = planIndexOf(run.plan).vertexNames;
 	const matches = (links ?? []).flatMap((view, index) => {
 		const link = run.plan.links[index];
-		if (link === undefined || nodes?.[link.a]?.status === "off" || nodes?.[link.b]?.status === "off") return [];
+		if (link === undefined) return [];
 		const name = `${names[link.a]} – ${names[link.b]}`;
 		return name.includes(filter) ? [{ view, index, name, link }] : [];
 	});
