@@ -16,10 +16,12 @@ const choosingMs = 2_500;
 const watchScript = `(() => {
 	window.marks = {};
 	addEventListener("click", () => (marks = { clickMs: performance.now() }), true);
-	for (const method of ["fill", "drawImage"]) {
+	for (const method of ["fill", "fillText", "drawImage"]) {
 		const original = CanvasRenderingContext2D.prototype[method];
 		CanvasRenderingContext2D.prototype[method] = function (...args) {
-			if (this.canvas.className === "topology-canvas") {
+			// Cytoscape also fills its clear nodes.
+			const isName = method === "fillText" && this.canvas.dataset?.id === "layer2-node";
+			if (isName || this.canvas.className === "topology-canvas") {
 				const mark = this.canvas.matches(".topology-canvas ~ *") ? "messageMs" : "topologyMs";
 				marks[mark] ??= performance.now() - marks.clickMs;
 			}

@@ -1,6 +1,7 @@
 /** A theme change, by the OS or the user, repaints every canvas of an open window. */
 import { expect, test } from "vitest";
 import { palettes } from "../../../src/drawing/palette.ts";
+import { graphLayer } from "../../support/browser/canvas-recorder.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -43,6 +44,7 @@ async function waitForTheme(theme: "light" | "dark", viewCanvas: string): Promis
 
 test.each([
 	["Cluster", ".topology-canvas"],
+	["Cluster", graphLayer],
 	["Timeline", ".timeline-canvas"],
 ])("system and manual theme changes repaint %s and the scrubber of a paused run", async (tab, canvas) => {
 	await openRun({ lab: "movie-night" });

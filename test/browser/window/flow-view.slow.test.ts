@@ -1,8 +1,8 @@
 /** The flow view in the window: its Cytoscape graph, the tools on groups, folding, and the wiring. */
-import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
 import type { Point } from "../../../src/drawing/geometry/points.ts";
-import { lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
+import { graphLayer, lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
+import { evaluateGraph } from "../../support/browser/cytoscape-graph.ts";
 import { flowCanvases, rackCanvases } from "../../support/drawing/flow-picture.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
@@ -30,16 +30,12 @@ async function clickWith(tool: string, heading: string): Promise<void> {
 }
 
 const readGraph = () =>
-	driver.page.locator(".topology-graph").evaluate((element) => {
-		const { cy } = (element as unknown as { readonly _cyreg: { readonly cy: Core } })._cyreg;
+	evaluateGraph(driver.page.locator(".topology-graph"), (cy) => {
 		return {
 			zoom: cy.zoom(),
 			size: { width: cy.width(), height: cy.height() },
 			groups: cy.nodes(":parent").map((group) => group.children().length),
-			linkCount: cy
-				.edges()
-				.toArray()
-				.flatMap((edge) => edge.data("links")).length,
+			ends: [...new Set(cy.edges().map((edge) => edge.source().id()))],
 			selected: cy.elements(":selected").map((selected) => selected.id()),
 			ys: Object.fromEntries(cy.nodes(":childless").map((node) => [node.id(), Math.round(node.position("y"))])),
 		};
@@ -58,11 +54,13 @@ test.each([
 	}
 });
 
-test("Cytoscape holds the groups and links, follows the selection, and drags a shard with its servers", async () => {
+test("Cytoscape holds the groups and flows, follows the selection, and drags a shard with its servers", async () => {
 	await openRun({ lab: "shards", time: "1s" });
 	const { x, y } = await spotOf("Shard B");
 	const before = await readGraph();
-	expect(before).toMatchObject({ groups: [2, 2, 2, 2, 2, 1], linkCount: 12, selected: [] });
+	expect(before).toMatchObject({ groups: [2, 2, 2, 2, 2, 1], selected: [] });
+	expect(before.ends).toContain("n0");
+	expect(before.ends).not.toContain("first anchor");
 	const { mouse } = driver.page;
 	await mouse.move(x, y);
 	await mouse.down();
@@ -96,8 +94,8 @@ test("of two shards that are cut off, repairing one leaves the other", async () 
 	}
 	await clickWith("Repair", "Shard A");
 	await expect.poll(countOf("cut off"), eventually).toBe(1);
-	const painted = await words();
-	expect(painted[painted.indexOf("cut off") - 1]).toBe("Shard D");
+	expect((await spotOf("cut off")).y).toBeCloseTo((await spotOf("Shard D")).y, -1);
+	expect((await spotOf("cut off")).x - (await spotOf("Shard D")).x).toBeLessThan(100);
 });
 
 test("the keyboard reaches a hidden link, which appears with its switch", async () => {
@@ -106,7 +104,8 @@ test("the keyboard reaches a hidden link, which appears with its switch", async 
 	expect(await words()).not.toContain("network");
 	await driver.page.locator(".topology-tools").getByRole("button", { name: "Cut", exact: true }).press("Enter");
 	await expect.poll(words, eventually).toContain("network");
-	expect((await readGraph()).selected).toEqual(["l0"]);
+	const { lines } = await lastCanvasFrame(driver.page, graphLayer);
+	expect(lines.filter((line) => line.startsWith("rgba(210, 146, 0"))).toHaveLength(1);
 });
 
 test("a click unfolds a supporting service, and Show wiring gives the switches and latencies", async () => {

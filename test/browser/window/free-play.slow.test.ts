@@ -1,7 +1,7 @@
 /** A click on a lab opens free play, with the lab's actions beside the drawing. */
 
-import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
+import { evaluateGraph } from "../../support/browser/cytoscape-graph.ts";
 import { chooseExport } from "../e2e/export-dialog.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
@@ -11,13 +11,14 @@ const { driver, openRun } = setUpWindow();
 /** The driver's way to a node opens the details. */
 async function selectLowestNode(): Promise<void> {
 	const graph = driver.page.locator(".topology-graph");
-	const position = await graph.evaluate((element) => {
-		const { cy } = (element as unknown as { readonly _cyreg: { readonly cy: Core } })._cyreg;
-		return cy
-			.nodes(":childless")
+	const position = await evaluateGraph(graph, (cy) =>
+		cy
+			.nodes()
+			.filter((node) => /^n\d+$/.test(node.id()))
+			.nodes()
 			.max((node) => node.position().y)
-			.ele.renderedPosition();
-	});
+			.ele.renderedPosition(),
+	);
 	await graph.click({ position });
 }
 

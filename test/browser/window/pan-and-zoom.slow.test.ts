@@ -28,7 +28,11 @@ function readViewport(): Promise<Viewport> {
 			readonly clientWidth: number;
 			readonly clientHeight: number;
 			readonly _cyreg: {
-				readonly cy: { zoom(): number; pan(): Point; nodes(): { toArray(): readonly { renderedPosition(): Point }[] } };
+				readonly cy: {
+					zoom(): number;
+					pan(): Point;
+					nodes(): { toArray(): readonly { id(): string; renderedPosition(): Point }[] };
+				};
 			};
 		}
 		const { clientWidth: width, clientHeight: height, _cyreg } = element as unknown as GraphContainer;
@@ -38,6 +42,7 @@ function readViewport(): Promise<Viewport> {
 		const isWhole = cy
 			.nodes()
 			.toArray()
+			.filter((node) => /^n\d+$/.test(node.id()))
 			.every((node) => {
 				const { x, y } = node.renderedPosition();
 				return x > 0 && y > 0 && x < width && y < height;

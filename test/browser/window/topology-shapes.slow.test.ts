@@ -1,7 +1,11 @@
 /** Shapes in the topology: a region is a frame around its nodes, and each role has its own shape. */
 import { expect, test } from "vitest";
+import { type Box, contains } from "../../../src/drawing/geometry/boxes.ts";
+import type { NodeShape } from "../../../src/drawing/node-state.ts";
 import { nodeOutlines } from "../../../src/drawing/topology/node-symbol.ts";
-import { type CanvasFrame, lastCanvasFrame, type PaintedOutline } from "../../support/browser/canvas-recorder.ts";
+import { outlineLook } from "../../../src/renderer/drawing/graph-shapes.ts";
+import { type CanvasFrame, lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
+import { evaluateGraph } from "../../support/browser/cytoscape-graph.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -25,10 +29,7 @@ async function canvasPositionsOf(
 	return positions.map(({ x, y }) => ({ x: x - (box?.x ?? 0), y: y - (box?.y ?? 0) }));
 }
 
-const contains = (
-	{ left, right, top, bottom }: PaintedOutline,
-	{ x, y }: { readonly x: number; readonly y: number },
-): boolean => x > left && x < right && y > top && y < bottom;
+const graph = () => driver.page.locator(".topology-graph");
 
 test("in the wiring, a region is drawn as a labelled frame that contains exactly its nodes", async () => {
 	const regions = {
@@ -40,16 +41,23 @@ test("in the wiring, a region is drawn as a labelled frame that contains exactly
 	await driver.chooseMenuItem("View", "Show wiring");
 	const allNodes = Object.values(regions).flat();
 	const positions = await canvasPositionsOf(...allNodes);
-	const { outlines, words } = await staticLayer();
+	const { words } = await staticLayer();
+	const outlines = await evaluateGraph(graph(), (cy) =>
+		cy
+			.nodes()
+			.filter((node) => node.style("shape") === "round-rectangle")
+			.map((node) => {
+				const { x1, y1, x2, y2 } = node.renderedBoundingBox({ includeLabels: false });
+				return { left: x1, top: y1, right: x2, bottom: y2 };
+			}),
+	);
 	for (const [region, members] of Object.entries(regions)) {
 		const isMember = (nodeIndex: number): boolean => members.includes(allNodes[nodeIndex] ?? "");
-		const frames = outlines.filter(
-			(outline) =>
-				outline.form === "R" &&
-				positions.every((position, nodeIndex) => !isMember(nodeIndex) || contains(outline, position)),
+		const frames = outlines.filter((outline) =>
+			positions.every((position, nodeIndex) => !isMember(nodeIndex) || contains(outline, position)),
 		);
 		expect(frames).toHaveLength(1);
-		const [frame] = frames as [PaintedOutline];
+		const [frame] = frames as [Box];
 		expect(
 			allNodes.filter((_, nodeIndex) => contains(frame, positions[nodeIndex] as { x: number; y: number })),
 		).toEqual(members);
@@ -61,11 +69,35 @@ test("in the wiring, a region is drawn as a labelled frame that contains exactly
 
 test("a node's outline shows its role", async () => {
 	await openTopology("front-door");
-	const countOutlines = async (): Promise<readonly number[]> => {
-		const { icons } = await staticLayer();
-		return [nodeOutlines.circle, nodeOutlines.diamond, nodeOutlines.square].map(
-			(outline) => icons.filter((icon) => icon === outline).length,
+	const readShapes = (): Promise<readonly string[]> =>
+		evaluateGraph(graph(), (cy) =>
+			cy
+				.nodes()
+				.filter((node) => /^n\d+$/.test(node.id()) && node.visible())
+				.map((node) => node.style("shape")),
 		);
-	};
-	await expect.poll(countOutlines, eventually).toEqual([1, 1, 5]);
+	await expect.poll(readShapes, eventually).toEqual(["ellipse", "polygon", ...Array(5).fill("round-rectangle")]);
+});
+
+test("Cytoscape's shapes follow the outlines that exports draw", async () => {
+	for (const [shape, data] of Object.entries(nodeOutlines)) {
+		const look = outlineLook(shape as NodeShape, 1);
+		// Whether each point of the path is within a tenth of a unit of the shape's border.
+		const isClose = await driver.page.evaluate(`(() => {
+			const { shape, width, height, "corner-radius": radius, "shape-polygon-points": corners } = ${JSON.stringify(look)};
+			const context = document.createElement("canvas").getContext("2d");
+			context.scale(50, 50);
+			if (shape === "ellipse") context.ellipse(0, 0, width / 2, height / 2, 0, 0, 2 * Math.PI);
+			if (shape === "round-rectangle") context.roundRect(-width / 2, -height / 2, width, height, radius);
+			const units = corners?.split(" ") ?? [];
+			for (let i = 0; i < units.length; i += 2) context.lineTo((units[i] * width) / 2, (units[i + 1] * height) / 2);
+			context.closePath();
+			context.lineWidth = 0.2;
+			const path = document.createElementNS("http://www.w3.org/2000/svg", "path");
+			path.setAttribute("d", ${JSON.stringify(data)});
+			const points = Array.from({ length: 200 }, (_, i) => path.getPointAtLength((path.getTotalLength() * i) / 200));
+			return points.every(({ x, y }) => context.isPointInStroke(x * 50, y * 50));
+		})()`);
+		expect(isClose, shape).toBe(true);
+	}
 });

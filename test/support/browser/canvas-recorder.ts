@@ -37,6 +37,9 @@ export interface CanvasFrame {
 	readonly stamps: readonly (readonly string[])[];
 }
 
+/** The canvas on which Cytoscape draws. */
+export const graphLayer = 'canvas[data-id="layer2-node"]';
+
 /** Init script that wraps the 2D context's methods. `clearRect` starts a new frame. */
 const recorderScript = `(() => {
 	const frames = new WeakMap();
@@ -56,14 +59,16 @@ const recorderScript = `(() => {
 	const spyOn = (name, record) => {
 		const original = CanvasRenderingContext2D.prototype[name];
 		CanvasRenderingContext2D.prototype[name] = function (...args) {
-			record(this, currentFrame(this.canvas), args);
+			if (this.globalCompositeOperation !== "destination-out") record(this, currentFrame(this.canvas), args);
 			return original.apply(this, args);
 		};
 	};
 	const formatStroke = ({ strokeStyle }, dashes) => (strokeStyle + " " + dashes.join()).trim();
 	spyOn("clearRect", (context) => frames.set(context.canvas, blank()));
 	spyOn("fillText", (context, { words }, [text, x, y]) => {
-		const at = context.getTransform().transformPoint({ x, y });
+		// Cytoscape places a text by its bottom.
+		const descent = context.canvas.matches('${graphLayer}') ? context.measureText(text).alphabeticBaseline : 0;
+		const at = context.getTransform().transformPoint({ x, y: y - descent });
 		const { a, b } = context.getTransform();
 		const sizePx = (Number(/([0-9.]+)px/.exec(context.font)[1]) * Math.hypot(a, b)) / devicePixelRatio;
 		words.push({ text, x: at.x / devicePixelRatio, y: at.y / devicePixelRatio, sizePx });
@@ -104,7 +109,12 @@ const recorderScript = `(() => {
 		const { lines, fills } = currentFrame(image);
 		stamps.push([...new Set([...lines, ...fills].map((line) => line.split(" ")[0]))]);
 	});
-	window.paintedOn = currentFrame;
+	window.paintedOn = (canvas) => {
+		const graph = canvas?.matches(".topology-graph + *") && canvas.previousElementSibling.querySelector('${graphLayer}');
+		if (!graph) return currentFrame(canvas);
+		const [under, over] = [currentFrame(graph), currentFrame(canvas)];
+		return Object.fromEntries(Object.keys(over).map((calls) => [calls, [...under[calls], ...over[calls]]]));
+	};
 })()`;
 
 /** Starts recording canvas calls at the next page load. Disposing of the result ends this for later loads. */
@@ -113,7 +123,7 @@ export function installCanvasRecorder(page: Page): Promise<AsyncDisposable> {
 }
 
 /**
- * Returns the calls of a canvas's latest frame.
+ * Returns the calls of a canvas's latest frame. The cluster's canvas comes with Cytoscape's, which lies under it.
  * @param index 0-based index among the selector's matches
  */
 export function lastCanvasFrame(page: Page, selector: string, index = 0): Promise<CanvasFrame> {

@@ -1,4 +1,4 @@
-/** Paints the cluster and its messages on two stacked canvases over the graph. Driven by the shared frame loop. */
+/** Paints the cluster and its messages: on the graph, and on two canvases over it. Driven by the shared frame loop. */
 
 import type { MessageStyle } from "../../../../drawing/flights.ts";
 import { centreOf, contains } from "../../../../drawing/geometry/boxes.ts";
