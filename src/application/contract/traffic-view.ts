@@ -9,6 +9,7 @@ const flow = z.strictObject({
 	count,
 	servedCount: count,
 	failedCount: count,
+	isUncertain: z.literal(true).optional(),
 	isFailing: z.boolean(),
 	failure: z.enum(flowFailures).optional(),
 });

@@ -1,7 +1,7 @@
 /** Describes `store` to the rest of Quorate. Node threads never load it. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
-import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
+import { judgedByKind, type RequestRule } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { disksSurvive, memoryLosses } from "../common/fault-groups.ts";
 import { choice, minority, switchedOff } from "../common/unsafe-values.ts";
@@ -13,14 +13,20 @@ import { profiles } from "./profile.ts";
 import { storeDefinition } from "./store.ts";
 import { storeStoryteller } from "./story.ts";
 
+/** A client doubles its timeout with each round of tries. */
+const storeRule = (served: string): RequestRule => ({
+	...judgedByKind({ served: [served], redirected: ["notLeader"] }),
+	hasMixedTimeouts: true,
+});
+
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	decisions: storeDecisions,
 	storyteller: storeStoryteller,
 	requestRules: {
-		[openMessage]: judgedByKind({ served: ["opened"], redirected: ["notLeader"] }),
-		[runMessage]: judgedByKind({ served: ["ran"], redirected: ["notLeader"] }),
-		[readMessage]: judgedByKind({ served: ["read"], redirected: ["notLeader"] }),
+		[openMessage]: storeRule("opened"),
+		[runMessage]: storeRule("ran"),
+		[readMessage]: storeRule("read"),
 	},
 	services: {
 		store: {

@@ -16,6 +16,8 @@ export interface Flow {
 	/** Those that ended well, and badly, in the last second. */
 	readonly servedCount: number;
 	readonly failedCount: number;
+	/** The log does not tell which calls of its sender timed out, so the outcomes are a guess. */
+	readonly isUncertain?: true | undefined;
 	/** Most requests fail. If no more are sent, it stays so for three seconds, or until a repair. */
 	readonly isFailing: boolean;
 	/** The most common kind of failure; present if it `isFailing`. */
@@ -26,7 +28,7 @@ export interface Flow {
 export interface Backlog {
 	readonly node: number;
 	readonly length: number;
-	/** Those whose sender has stopped waiting. */
+	/** Those whose sender is known to have stopped waiting. */
 	readonly abandonedCount: number;
 	readonly oldestWaitUs: number;
 }

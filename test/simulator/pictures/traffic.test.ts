@@ -4,7 +4,7 @@ import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { createTrafficFold } from "../../../src/main/simulation/traffic-folds.ts";
 import { registry } from "../../../src/os/registry.ts";
-import type { Traffic } from "../../../src/shared/events/traffic.ts";
+import type { Flow, Traffic } from "../../../src/shared/events/traffic.ts";
 import { sample } from "../../support/depth.ts";
 import { EventList } from "../../support/kernel/event-list.ts";
 import { labIds } from "../../support/runs/lab-run.ts";
@@ -32,29 +32,39 @@ function observe(lab: string, lines: readonly string[]) {
 	});
 	kernel.close();
 	const samples = [...checkpoints].map(([atUs, checkpoint]): [number, Traffic] => [atUs, checkpoint.at(atUs)]);
-	return { plan, log, samples, requests: listRequests(plan, log, gaveUpUs) };
+	return { plan, log, checkpoints, samples, requests: listRequests(plan, log, gaveUpUs) };
 }
-
-/** Its name servers have concurrent calls with different timeouts, and the log does not say which one has run out. */
-const labWithMixedTimeouts = "three-copies";
-
-const withoutOutcomes = ({ flows, backlogs }: Traffic): unknown => [
-	flows.flatMap(({ from, to, count }) => (count > 0 ? [{ from, to, count }] : [])),
-	backlogs.map(({ abandonedCount: _abandonedCount, ...backlog }) => backlog),
-];
 
 function expectTrueTraffic(lab: string, lines: readonly string[]): ReturnType<typeof observe> {
 	const observed = observe(lab, lines);
-	const comparable = (traffic: Traffic): unknown => (lab === labWithMixedTimeouts ? withoutOutcomes(traffic) : traffic);
-	for (const [atUs, traffic] of observed.samples)
-		expect(comparable(traffic), `at ${atUs} µs with ${lines.join(", ")}`).toEqual(
-			comparable(countTraffic(observed.requests, atUs)),
+	for (const [atUs, fold] of observed.checkpoints) {
+		const [shown, counted] = [fold.at(atUs), countTraffic(observed.requests, atUs)];
+		const context = `at ${atUs} µs with ${lines.join(", ")}`;
+		// The drawing shows only the rate of an uncertain flow.
+		const drawn = ({ flows }: Traffic): unknown =>
+			flows.flatMap(({ from, to, count, ...outcomes }) => {
+				if (!fold.isUncertain(from, atUs)) return { from, to, count, ...outcomes };
+				return count > 0 ? { from, to, count } : [];
+			});
+		expect(drawn(shown), context).toEqual(drawn(counted));
+		const certain = observed.requests.map((request) =>
+			fold.isUncertain(request.from, atUs) ? { ...request, abandonedUs: Number.POSITIVE_INFINITY } : request,
 		);
+		expect(shown.backlogs, context).toEqual(countTraffic(certain, atUs).backlogs);
+	}
 	return observed;
 }
 
 const labsWithFlows = labIds.filter((lab) => createTrafficFold(planOf(lab), "full") !== undefined);
-const labs = sample(labsWithFlows, ["front-door", "leaderless", "ping", "shards", "split-brain", "web-shop"]);
+const labs = sample(labsWithFlows, [
+	"front-door",
+	"leaderless",
+	"ping",
+	"shards",
+	"split-brain",
+	"three-copies",
+	"web-shop",
+]);
 
 test.each(labs)("the traffic of %s is true under faults", (lab) => {
 	const names = planOf(lab).nodes.map(({ name }) => name);
@@ -82,6 +92,13 @@ test.each([
 		samples.map(([atUs]) => (atUs < 6_000_000 ? countBy(started, atUs) - countBy(finished, atUs) : 0)),
 	);
 	expect(Math.max(...lengths)).toBeGreaterThan(50);
+});
+
+test("only a store's sender that has had a timeout among several calls is uncertain", () => {
+	const uncertainIn = (lab: string, lines: readonly string[]): readonly Flow[] =>
+		observe(lab, lines).samples.flatMap(([, { flows }]) => flows.filter(({ isUncertain }) => isUncertain));
+	expect(uncertainIn("three-copies", ["crash names-texas for 2s"])).not.toEqual([]);
+	expect(uncertainIn("web-shop", ["pause db for 2s"])).toEqual([]);
 });
 
 test.each(["github-2012", "leaderless", "paxos"])("redirects and surplus replies are no failures in %s", (lab) => {

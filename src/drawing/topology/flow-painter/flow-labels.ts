@@ -80,7 +80,7 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 	const isInFan = Math.max(outCount, inCount) > wordedFanMax;
 	// A bare word would hide how the rate grows from one tier to the next.
 	const counted =
-		failure !== undefined && flow.failedCount > envelopeRateMax
+		failure !== undefined && !flow.isUncertain && flow.failedCount > envelopeRateMax
 			? [drawingLabels.flows.failedCount(flow.failedCount)]
 			: [];
 	const pills = [...new Set([...counted, short, ...number])].map((text) => ({ lines: [text], isPill: true }));

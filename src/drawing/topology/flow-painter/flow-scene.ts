@@ -22,6 +22,8 @@ export interface DrawnFlow {
 	readonly count: number;
 	readonly servedCount: number;
 	readonly failedCount: number;
+	/** See `Flow`. Its outcomes then get no number. */
+	readonly isUncertain: boolean;
 	/** Undefined unless most requests fail. */
 	readonly failure: FlowFailure | undefined;
 }
@@ -117,7 +119,8 @@ export function drawnFlows(layout: TopologyLayout, scene: TopologyScene): readon
 		const widthPx = Math.max(width.pxMin * (failure === undefined ? 1 : 2), style.radius * ratio);
 		const points = byLane.has(reverseOf(layout, lane)) ? offsetLine(lane.points, widthPx / 2 + 3) : lane.points;
 		const servedCount = sumOf(parts, (flow) => flow.servedCount);
-		return [{ lane, points, widthPx, count, failure, servedCount, failedCount }];
+		const isUncertain = parts.some((flow) => flow.isUncertain === true);
+		return [{ lane, points, widthPx, count, failure, servedCount, failedCount, isUncertain }];
 	});
 	return drawn.sort((a, b) => Number(a.failure !== undefined) - Number(b.failure !== undefined));
 }
@@ -186,10 +189,11 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 }
 
 /** Such as "45 a second" and "all time out". */
-export function flowPhrases({ count, servedCount, failedCount, failure }: DrawnFlow): readonly string[] {
+export function flowPhrases({ count, servedCount, failedCount, failure, isUncertain }: DrawnFlow): readonly string[] {
 	const labels = drawingLabels.flows;
 	const rate = count > 0 ? [labels.rate(count)] : [];
 	if (failure !== undefined && count <= 1) return [labels.failures[failure]];
+	if (isUncertain) return failure === undefined ? rate : [...rate, labels.failures[failure]];
 	if (failure !== undefined) return [...rate, labels.failingShare(servedCount === 0, failure)];
 	return failedCount > 0 ? [...rate, labels.failedCount(failedCount)] : rate;
 }

@@ -136,6 +136,10 @@ export class OpenCalls {
 		return this.#byName.first(keyAt(from, name))?.call;
 	}
 
+	hasSeveral({ from, name }: Pick<Call, "from" | "name">): boolean {
+		return this.#byName.first(keyAt(from, name))?.next.call !== undefined;
+	}
+
 	oldestUntraced({ from, name }: Pick<Call, "from" | "name">): Call | undefined {
 		let link = this.#byName.first(keyAt(from, name));
 		while (link?.call !== undefined && link.call.scope !== null) link = link.next;

@@ -12,6 +12,8 @@ export interface RequestRule {
 	readonly judgeReply?: (body: PlainValue) => ReplyVerdict;
 	/** It does the lab's work even outside a trace. */
 	readonly countsUntraced?: boolean;
+	/** One sender's calls can have different timeouts, so the log does not tell which of several has run out. */
+	readonly hasMixedTimeouts?: boolean;
 	/** Cancelling logs nothing. It is inferred when the sender ends the span, replies in it or starts a child. */
 	readonly isCancellable?: boolean;
 	/** Whether a call outside a trace is a health check, which has its own timeout. Only for a cancellable request. */

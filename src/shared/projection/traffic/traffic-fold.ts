@@ -3,7 +3,8 @@
  *
  * A request ends once: when it or its reply is lost, when the reply arrives, or when its sender stops waiting. The end
  * of its span does not mean the last, because a quorum needs only some of the replies. So the timeout decides. It names
- * only the message, and is taken to be that of the sender's oldest such call. Pure.
+ * only the message, and is taken to be that of the sender's oldest such call. Where that is a guess, the sender's flows
+ * are uncertain. Pure.
  */
 import {
 	bodyOf,
@@ -16,9 +17,10 @@ import {
 } from "../../events/event-record.ts";
 import { messageExpectations, spanStatuses } from "../../events/event-schema.ts";
 import { decodeOrNull } from "../../events/preview.ts";
-import type { Backlog, Traffic } from "../../events/traffic.ts";
+import type { Backlog, Flow, Traffic } from "../../events/traffic.ts";
 import type { Plan } from "../../plan/plan.ts";
 import { programMessageName } from "../../program/message.ts";
+import { usPerSecond } from "../../units.ts";
 import { FlowWindow, type Outcome } from "./flow-window.ts";
 import { type Call, keyAt, makeRoom, OpenCalls } from "./open-calls.ts";
 import type { ReplyVerdict, RequestRule } from "./request-rule.ts";
@@ -47,6 +49,8 @@ const finished = offsetsOf("spanFinished");
 const expectsReply = messageExpectations.indexOf("reply");
 const statusError = spanStatuses.indexOf("error");
 const redirectsPerSpanMax = 1_024;
+/** By then, the calls that a wrong guess has mixed up have ended and left the counts. */
+const doubtDurationUs = 30 * usPerSecond;
 
 /** A request or reply of which no copy has arrived yet. */
 interface Transit {
@@ -72,12 +76,14 @@ export class TrafficFold {
 	#calls = new OpenCalls();
 	#inTransit = new Map<number, Transit>();
 	/** The requests that were delivered and not answered, oldest first. */
-	#unanswered = new Map<number, { readonly node: number; readonly sinceUs: number }>();
+	#unanswered = new Map<number, { readonly from: number; readonly node: number; readonly sinceUs: number }>();
 	/** By scope. */
 	#redirected = new Map<number, readonly Call[]>();
 	#crashedNodes = new Set<number>();
 	/** By node and name: the senders of requests that also send probes with that name. */
 	#probers = new Set<number>();
+	/** By sender, the time of the latest timeout that may have been another call's. */
+	#guessesUs = new Map<number, number>();
 	/** The latest end of a call or a span, until its node replies or starts a span. */
 	#lastTryEnd: { readonly node: number; readonly atUs: number } | null = null;
 	#nowUs = 0;
@@ -98,6 +104,7 @@ export class TrafficFold {
 		copy.#redirected = new Map(this.#redirected);
 		copy.#crashedNodes = new Set(this.#crashedNodes);
 		copy.#probers = new Set(this.#probers);
+		copy.#guessesUs = new Map(this.#guessesUs);
 		copy.#lastTryEnd = this.#lastTryEnd;
 		return copy;
 	}
@@ -156,13 +163,21 @@ export class TrafficFold {
 	/** Lists only nodes with a backlog. @param atUs not before the last event */
 	at(atUs: number): Traffic {
 		const backlogs = new Map<number, { -readonly [Field in keyof Backlog]: number }>();
-		for (const [key, { node, sinceUs }] of this.#unanswered) {
+		for (const [key, { from, node, sinceUs }] of this.#unanswered) {
 			const backlog = backlogs.get(node) ?? { node, length: 0, abandonedCount: 0, oldestWaitUs: atUs - sinceUs };
 			backlog.length++;
-			if (this.#calls.get(key) === undefined) backlog.abandonedCount++;
+			if (this.#calls.get(key) === undefined && !this.isUncertain(from, atUs)) backlog.abandonedCount++;
 			backlogs.set(node, backlog);
 		}
-		return { flows: this.#window.flowsAt(atUs), backlogs: [...backlogs.values()].sort((a, b) => a.node - b.node) };
+		const flows = this.#window
+			.flowsAt(atUs)
+			.map((flow): Flow => (this.isUncertain(flow.from, atUs) ? { ...flow, isUncertain: true } : flow));
+		return { flows, backlogs: [...backlogs.values()].sort((a, b) => a.node - b.node) };
+	}
+
+	/** Whether the outcomes of a sender's calls are a guess. */
+	isUncertain(sender: number, atUs: number): boolean {
+		return atUs < (this.#guessesUs.get(sender) ?? Number.NEGATIVE_INFINITY) + doubtDurationUs;
 	}
 
 	#onCall(words: Int32Array, start: number, from: number): void {
@@ -201,18 +216,22 @@ export class TrafficFold {
 	}
 
 	#onDelivered(words: Int32Array, start: number, node: number): void {
-		const key = keyAt(words[start + delivered.from] as number, words[start + delivered.sequence] as number);
+		const from = words[start + delivered.from] as number;
+		const key = keyAt(from, words[start + delivered.sequence] as number);
 		const transit = this.#inTransit.get(key);
 		if (transit === undefined) return;
 		this.#inTransit.delete(key);
 		const { content, callKey } = transit;
-		if (content === "request") makeRoom(this.#unanswered.set(key, { node, sinceUs: this.#nowUs }));
+		if (content === "request") makeRoom(this.#unanswered.set(key, { from, node, sinceUs: this.#nowUs }));
 		else if (content === "redirected") this.#onRedirected(this.#calls.get(callKey));
 		else this.#endTry(this.#calls.get(callKey), content);
 	}
 
 	/** A probe has a shorter timeout than a request of the same name, whose end the sender's span shows instead. */
 	#onTimer(timer: Pick<Call, "from" | "name">): void {
+		const isMixed = this.#rules[timer.name]?.hasMixedTimeouts === true;
+		if (isMixed && (this.#calls.hasSeveral(timer) || this.isUncertain(timer.from, this.#nowUs)))
+			this.#guessesUs.set(timer.from, this.#nowUs);
 		const hasProbes = this.#probers.has(keyAt(timer.from, timer.name));
 		if (hasProbes) this.#end(this.#calls.oldestUntraced(timer), "timeout");
 		else this.#endTry(this.#calls.oldest(timer), "timeout");
