@@ -66,17 +66,25 @@ export class AccountIndex {
 	/** Created by the first query. */
 	#account: RunAccount | undefined;
 	#nextIndex = 0;
+	#untilUs = 0;
 
 	constructor(plan: Plan, registry: ServiceRegistry) {
 		this.#plan = plan;
 		this.#registry = registry;
 	}
 
-	/** Reads the new events. If it is cancelled, it keeps those that it has read. */
-	async catchUp(context: ScanContext): Promise<RunAccount> {
+	/** It has read no event from this time on, so it also fits a branch that begins then. */
+	get untilUs(): number {
+		return this.#untilUs;
+	}
+
+	/** Reads the new events before a time. If it is cancelled, it keeps those that it has read. */
+	async catchUp(context: ScanContext, untilUs = Number.POSITIVE_INFINITY): Promise<RunAccount> {
+		this.#untilUs = Math.max(this.#untilUs, untilUs);
 		this.#account ??= new RunAccount(this.#plan, this.#registry);
 		const account = this.#account;
-		await scanInSlices(context, { firstUnvisited: () => this.#nextIndex }, ({ words, start, index }) => {
+		const range = { firstUnvisited: () => this.#nextIndex, ...(Number.isFinite(untilUs) && { toUs: untilUs - 1 }) };
+		await scanInSlices(context, range, ({ words, start, index }) => {
 			account.onEvent(words, start, index);
 			this.#nextIndex = index + 1;
 			return false;

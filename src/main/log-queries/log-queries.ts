@@ -173,6 +173,12 @@ export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDepend
 		/** A node at a past time; null if the rerun cannot show it. */
 		"log.node": ({ location, request }: InLog & { readonly request: { node: number; atUs: number } }, hooks) =>
 			pastNodes(location).contentsAt(rerunSource(location, hooks), request),
+		/** Prepares for a branch, or for a story, that begins soon after `untilUs`. */
+		"log.trail": async ({ location, untilUs }: InLog & { readonly untilUs: number }, hooks) => {
+			const { trailingAccount } = logs.indexesFor(location, logs.open(location));
+			await trailingAccount.catchUp(scanContext(location, hooks), untilUs);
+			await pastNodes(location).contentsAt(rerunSource(location, hooks), { node: 0, atUs: untilUs });
+		},
 		"log.timers": async ({ location, request: { atUs } }, hooks) => {
 			const source = rerunSource(location, hooks);
 			return { timers: (await pastNodes(location).timersAt(source, atUs ?? Number.POSITIVE_INFINITY)) ?? [] };

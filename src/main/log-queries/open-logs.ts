@@ -25,6 +25,8 @@ interface OpenFile {
 interface LogIndexes {
 	readonly key: string;
 	readonly account: AccountIndex;
+	/** Stays behind a live run. A branch takes it over, because an account cannot go back. */
+	trailingAccount: AccountIndex;
 	readonly density: DensityIndex;
 	readonly timeline: TimelineIndex;
 	readonly traces: TraceIndex;
@@ -75,7 +77,7 @@ export class OpenLogs {
 	indexesFor(location: LogLocation, log: OpenLog): LogIndexes {
 		const key = `${location.branch} ${location.path}`;
 		const cached = this.#indexes.find((candidate) => candidate.key === key);
-		const indexes = cached ?? this.#createIndexes(key, log);
+		const indexes = cached ?? this.#createIndexes(key, log, this.#takeTrailingAccount(location, log));
 		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)];
 		for (const evicted of this.#indexes.splice(indexedLogsMax)) closeReruns(evicted);
 		return indexes;
@@ -92,16 +94,26 @@ export class OpenLogs {
 		for (const { session } of this.#files.splice(0)) session.close();
 	}
 
-	#createIndexes(key: string, log: OpenLog): LogIndexes {
+	#takeTrailingAccount({ path, branch }: LogLocation, { session }: OpenLog): AccountIndex | undefined {
+		const info = session.branches.find((candidate) => candidate.branch === branch);
+		const parent = this.#indexes.find(({ key }) => key === `${info?.parent} ${path}`);
+		if (info === undefined || parent === undefined || parent.trailingAccount.untilUs > info.forkUs) return undefined;
+		const account = parent.trailingAccount;
+		parent.trailingAccount = new AccountIndex(session.plan, this.#registry);
+		return account;
+	}
+
+	#createIndexes(key: string, log: OpenLog, account: AccountIndex | undefined): LogIndexes {
 		const { plan } = log.session;
 		const shared = {
-			account: new AccountIndex(plan, this.#registry),
+			account: account ?? new AccountIndex(plan, this.#registry),
 			density: new DensityIndex(plan),
 			stateIndex: new StateIndex(log, this.#registry),
 		};
 		return {
 			key,
 			...shared,
+			trailingAccount: new AccountIndex(plan, this.#registry),
 			timeline: new TimelineIndex(plan, shared),
 			traces: new TraceIndex(),
 			programSteps: new ProgramSteps(plan, this.#registry),

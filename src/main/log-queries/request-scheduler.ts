@@ -26,9 +26,9 @@ function canInterleave({ name }: WorkerRequest): boolean {
 	return name.startsWith("log.") || name === "shownRun";
 }
 
-/** The dials of the timers need a rerun of the whole branch, and no user waits for them. */
+/** These need a rerun of the whole branch, and no user waits for them. */
 const isBackground = ({ request, isCancelled }: RunningRequest): boolean =>
-	request.name === "log.timers" && !isCancelled;
+	(request.name === "log.timers" || request.name === "log.trail") && !isCancelled;
 
 /** A started request. */
 class RunningRequest {

@@ -33,14 +33,15 @@ interface Point {
 
 /**
  * Formats a time as the prefix of the clock's text.
- * @param time whole days, or a time in the first minute: `3d`, `2s`, `300ms`
+ * @param time whole days, or a time in the first hour: `3d`, `2s`, `300ms`
  */
 function formatClockPrefix(time: string): string {
 	const [, number, unit] = /^(\d+)(ms|s|d)$/.exec(time) ?? [];
 	if (unit === "d") return `${number} d 00:00:00`;
 	const ms = unit === "s" ? Number(number) * 1_000 : Number(number);
-	if (!(ms < 60_000)) throw new Error(`${time} is not a time in the first minute`);
-	return `00:${(ms / 1_000).toFixed(3).padStart(6, "0")}`;
+	if (!(ms < 3_600_000)) throw new Error(`${time} is not a time in the first hour`);
+	const minutes = String(Math.floor(ms / 60_000)).padStart(2, "0");
+	return `${minutes}:${((ms % 60_000) / 1_000).toFixed(3).padStart(6, "0")}`;
 }
 
 /** Reads the title of a bundled lab, so that tests can refer to it by id. Returns any other string unchanged. */

@@ -129,6 +129,18 @@ interface UnfinishedLinesProps {
 	readonly directory: string;
 }
 
+/** The lines that wait until the run has been repeated, such as one that was typed in the past. */
+export function WaitingLines({ input, directory }: UnfinishedLinesProps): ReactElement | null {
+	const lines = useStore(input, (state) => state.sending).flat();
+	if (lines.length === 0) return null;
+	return (
+		<div className="terminal-entry terminal-unfinished">
+			<PromptSign directory={directory} />
+			<span>{lines.join("\n")}</span>
+		</div>
+	);
+}
+
 /** The entered lines of the command that the prompt continues: the first one, and the latest ones. */
 export function UnfinishedLines({ input, directory }: UnfinishedLinesProps): ReactElement {
 	const [first, ...others] = useStore(input, (state) => state.unfinished)

@@ -6,7 +6,7 @@ import type { TerminalInput } from "../../features/run/state/terminal-controller
 import { focusStage } from "../../parts/focus.ts";
 import { type Store, useStore } from "../../state/store.ts";
 import { lineEdits } from "./line-editing.ts";
-import { Prompt, UnfinishedLines } from "./Prompt.tsx";
+import { Prompt, UnfinishedLines, WaitingLines } from "./Prompt.tsx";
 import { clearScreen, endInput, interrupt, type PromptTarget } from "./prompt-actions.ts";
 import { terminalStrings as labels } from "./strings.ts";
 import { TranscriptRows } from "./TranscriptRows.tsx";
@@ -90,6 +90,7 @@ export function Screen(props: ScreenProps): ReactElement {
 	};
 	const isPaused = useStore(run.store, (state) => state.run.mode !== "running" && state.cursorUs === null);
 	const isHeldUp = target !== null && laptop.isUnix && transcript.isBusy && transcript.inputPrompt === null && isPaused;
+	const isRepeating = useStore(run.store, ({ busy }) => busy !== null && busy !== "reading");
 	const isFailed = problem !== "" || status === "down";
 	return (
 		<section
@@ -114,6 +115,7 @@ export function Screen(props: ScreenProps): ReactElement {
 						onExplain={onExplain}
 					/>
 				</div>
+				{isRepeating && <WaitingLines input={input} directory={transcript.directory} />}
 				{target !== null && <UnfinishedLines input={input} directory={transcript.directory} />}
 				<div className="terminal-foot">
 					<p className={isFailed ? "terminal-note is-failed" : "terminal-note"} role="status">

@@ -103,13 +103,14 @@ async function sendDraft(target: PromptTarget, { draft, submission, attachmentId
 	// The user may have typed on while a file was read.
 	const current = input.get().draft;
 	const typedSince = current.startsWith(draft) ? current.slice(draft.length) : current;
-	input.set({ draft: joinLines([...rest, typedSince]), recall: null });
+	input.set({ draft: joinLines([...rest, typedSince]), recall: null, sending: [...input.get().sending, lines] });
 	const afterUs = shownUs(run.state);
 	const rejection = await send(
 		lines.map((line, index) =>
 			askLine(laptop.name, requestOf(target, line), index === saveIndex ? attachmentId : undefined),
 		),
 	);
+	input.set({ sending: input.get().sending.filter((other) => other !== lines) });
 	if (rejection !== null)
 		return input.set({ draft: joinLines([...lines, typedText(input.get())]), unfinished: "", problem: rejection });
 	if (!laptop.isUnix || transcript.inputPrompt !== null) return;

@@ -11,6 +11,8 @@ export interface TerminalInput {
 	readonly draft: string;
 	/** The entered lines of a command that `draft` continues, each with its line end; otherwise empty. */
 	readonly unfinished: string;
+	/** The lines of each Enter that the run has not accepted yet. */
+	readonly sending: readonly (readonly string[])[];
 	/** Why the draft was not sent; otherwise empty. */
 	readonly problem: string;
 	/** A remark on the draft, until the user edits or sends it. */
@@ -28,6 +30,7 @@ export interface TerminalInput {
 const emptyInput: TerminalInput = {
 	draft: "",
 	unfinished: "",
+	sending: [],
 	problem: "",
 	note: "",
 	unsent: [],

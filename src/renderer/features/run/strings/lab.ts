@@ -22,6 +22,7 @@ export const labStrings = {
 		redo: "Redo",
 		redoHint: "Go back to where you were before Undo",
 		forking: "Branching…",
+		cancel: "Cancel",
 		undoing: "Undoing…",
 		redoing: "Redoing…",
 		repeating: "Repeating…",

@@ -24,7 +24,7 @@ import { strings } from "../../../strings.ts";
 import { captionFeedOf } from "../../../views/caption-feed.ts";
 import { ActionMenu } from "../actions/ActionMenu.tsx";
 import type { MenuAnchor } from "../actions/perform-action.ts";
-import { TimerFeed } from "../state/feeds/timer-feed.ts";
+import { type TimerDrawing, TimerFeed } from "../state/feeds/timer-feed.ts";
 import { Announcement, ToolBar } from "../tools/ToolBar.tsx";
 import { PartitionPrompt, ToolHint } from "../tools/ToolHint.tsx";
 import { useClockNode, useTool } from "../tools/use-tool.ts";
@@ -122,7 +122,11 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 			frameScheduler.wake();
 		});
 		// The half-sized drawings of a comparison have no room for the timers.
-		const stopTimerFeed = run.state.mode !== "comparing" ? timerFeed.start() : undefined;
+		const timerDrawing: TimerDrawing = {
+			showsTimers: () => topology.layout.flowView?.racks === undefined || run.story.store.get().open !== null,
+			subscribe: (onChange) => run.story.store.subscribe(onChange),
+		};
+		const stopTimerFeed = run.state.mode !== "comparing" ? timerFeed.start(timerDrawing) : undefined;
 		const resizeObserver = new ResizeObserver(() => {
 			painter.resize();
 			topology.resize();

@@ -247,6 +247,12 @@ export class RunCommands {
 		});
 	}
 
+	/** Gives up the branch or continuation that is being prepared. It does not wait its turn, which comes after that. */
+	async cancelReplay(): Promise<void> {
+		const { host } = this.#dependencies;
+		await host.attempt(host.client.call("runs.cancelReplays", { runId: this.#id }));
+	}
+
 	/** Starts a successor and shows it, unless the user has left meanwhile. */
 	async #handOver(
 		operation: RunOperation,

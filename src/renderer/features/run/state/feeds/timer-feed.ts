@@ -19,6 +19,11 @@ function positionOf(state: RunState): string | null {
 	return cursorUs === null ? `event ${run.events}` : `time ${Math.floor(cursorUs)}`;
 }
 
+export interface TimerDrawing {
+	showsTimers(): boolean;
+	subscribe(onChange: () => void): () => void;
+}
+
 export class TimerFeed {
 	/** At most one for each node. They lag behind a moving time bar; `timerTag` leaves out those that no longer apply. */
 	readonly store = new Store<{ readonly timers: readonly NextTimer[] }>({ timers: noTimers });
@@ -30,8 +35,11 @@ export class TimerFeed {
 		this.#runStore = store;
 	}
 
-	/** @returns a function that stops the feed */
-	start(): () => void {
+	/**
+	 * A past time costs a rerun, so the feed asks only while the drawing has a place for timers.
+	 * @returns a function that stops the feed
+	 */
+	start(drawing: TimerDrawing): () => void {
 		const requests = new LatestRequest({
 			run: (_, signal) => this.#fetch(signal),
 			fail: ignoreEndedRun,
@@ -39,7 +47,7 @@ export class TimerFeed {
 		});
 		let requested: string | null = null;
 		const refresh = (): void => {
-			const position = positionOf(this.#runStore.get());
+			const position = drawing.showsTimers() ? positionOf(this.#runStore.get()) : null;
 			if (position === requested) return;
 			requested = position;
 			if (position !== null) {
@@ -49,10 +57,10 @@ export class TimerFeed {
 			requests.abort();
 			this.store.set({ timers: noTimers });
 		};
-		const unsubscribe = this.#runStore.subscribe(refresh);
+		const unsubscribes = [this.#runStore.subscribe(refresh), drawing.subscribe(refresh)];
 		refresh();
 		return () => {
-			unsubscribe();
+			for (const unsubscribe of unsubscribes) unsubscribe();
 			requests.close();
 		};
 	}
