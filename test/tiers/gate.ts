@@ -142,6 +142,8 @@ const health = [
 	"test/simulator/pictures/shelves/storage.slow.test.ts",
 	"test/simulator/pictures/shelves/work-and-clocks.slow.test.ts",
 	"test/simulator/pictures/status.slow.test.ts",
+	"test/hosts/long-runs.slow.test.ts",
+	"test/simulator/why/explanation-texts.slow.test.ts",
 	"test/simulator/why/overlapping-faults.slow.test.ts",
 ];
 

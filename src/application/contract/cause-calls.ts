@@ -2,6 +2,7 @@
 import { commandOwners } from "../../shared/command/command-owners.ts";
 import { commandText, count, type Infer, list, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
+import { proof } from "../../shared/story/story-agreement.ts";
 import { stepKinds } from "../batch/explanation.ts";
 import { runView } from "./views.ts";
 
@@ -33,8 +34,6 @@ const step = z.strictObject({
 	nodes: list(count, listedMax),
 	index: count.nullable(),
 	isLasting: z.boolean().optional(),
-	isFault: z.boolean().optional(),
-	fault: timedCommand.optional(),
 });
 
 /** See `Fix`. */
@@ -77,14 +76,18 @@ const failureCauses = z.strictObject({
 	worsening: faults,
 	failsWithoutFaults: z.boolean(),
 	cure: cure.nullable(),
-	/** The chain from the causes to the failure; see `Step`. */
 	steps: list(step, listedMax),
+	omittedStepCount: count.optional(),
+	/** What its story must agree with. Unset if the experiments have shown nothing that still holds. */
+	proof: proof.optional(),
 });
 export type FailureCauses = Infer<typeof failureCauses>;
 
 export const causesView = z.strictObject({
 	failures: list(failureCauses, listedMax),
 	runCount: count,
+	/** The search has not begun, because another one is under way. */
+	isQueued: z.boolean().optional(),
 	/** Why the experiments did not finish. `withheld`: the run is a lesson's, or has hidden faults. */
 	obstacle: z.enum(["runLimit", "cancelled", "notRepeated", "tooLarge", "processes", "withheld", "damaged"]).nullable(),
 });

@@ -18,6 +18,8 @@ export interface Stage {
 	/** These nodes give a reason, so an arrow to one of them stands for its equals. */
 	readonly speakers: readonly string[];
 	readonly nodeNoun: NodeNoun;
+	/** Who asked, and when the request failed; null if it has not. */
+	readonly failure: { readonly asker: string | null; readonly atUs: number } | null;
 }
 
 /** What became of a message, and of its answer. `passedOn`: its answer is drawn later, with a number of its own. */
@@ -42,6 +44,8 @@ export interface Exchange {
 	readonly message: LoggedMessage;
 	readonly reply: LoggedMessage | null;
 	readonly outcome: Outcome;
+	/** The reply arrived after the caller had given up. */
+	readonly isLate: boolean;
 	/** Of all the messages that it stands for, its own first. */
 	readonly receivers: readonly string[];
 	readonly count: number;
@@ -107,6 +111,16 @@ function outcomeOf(message: LoggedMessage, reply: LoggedMessage | null, stage: S
 	return stop === null ? "unanswered" : stop === "paused" ? "paused" : "crashed";
 }
 
+/** A caller has given up once its own request has failed, or once it has reported an error to its own caller. */
+function isAnsweredLate(call: LoggedMessage, listed: readonly LoggedMessage[], stage: Stage): boolean {
+	const arrivedUs = call.reply?.endUs ?? null;
+	if (arrivedUs === null) return false;
+	const { failure } = stage;
+	if (failure?.asker === call.from && failure.atUs < arrivedUs) return true;
+	const refusals = listed.flatMap(({ to, reply }) => (to === call.from && isRefusal(reply, stage) && reply) || []);
+	return refusals.some(({ index, atUs }) => index > call.index && atUs < arrivedUs);
+}
+
 /** Joins those with the same key. One whose receiver gives a reason stands for the others, and otherwise the first. */
 function joinBy(exchanges: readonly Exchange[], stage: Stage, keyOf: (exchange: Exchange) => unknown): Exchange[] {
 	return [...Map.groupBy(exchanges, keyOf).values()].map((group) => {
@@ -117,9 +131,9 @@ function joinBy(exchanges: readonly Exchange[], stage: Stage, keyOf: (exchange: 
 }
 
 /** What an exchange has in common with its equals to other receivers. */
-function kindOf({ message, reply, outcome }: Exchange, stage: Stage): string {
+function kindOf({ message, reply, outcome, isLate }: Exchange, stage: Stage): string {
 	const answer = reply === null ? "" : labelOf(reply, stage);
-	return JSON.stringify([message.from, message.isReply, labelOf(message, stage), outcome, answer]);
+	return JSON.stringify([message.from, message.isReply, labelOf(message, stage), outcome, isLate, answer]);
 }
 
 const bySending = (a: Exchange, b: Exchange): number => a.message.index - b.message.index;
@@ -174,7 +188,9 @@ export function toExchanges(
 	for (const message of messages) {
 		const reply = directReplyOf(message);
 		attached.add(reply);
-		all.push({ message, reply, outcome: outcomeOf(message, reply, stage), receivers: [message.to], count: 1 });
+		const outcome = outcomeOf(message, reply, stage);
+		const isLate = outcome === "answered" && isAnsweredLate(message, drawn, stage);
+		all.push({ message, reply, outcome, isLate, receivers: [message.to], count: 1 });
 	}
 	const single = all.filter(({ message }) => !attached.has(message)).sort(bySending);
 	return joinEquals(single, stage).sort(bySending);

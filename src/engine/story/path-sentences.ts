@@ -28,7 +28,7 @@ export function heldUs({ endUs, reply }: Exchange["message"], { sentByUs, atUs }
 
 /** Follows the receivers of equal exchanges; empty if there is nothing to say. */
 export function outcomeClause(exchanges: readonly Exchange[], stage: Stage): string {
-	const { outcome, reply, message } = exchanges[0] as Exchange;
+	const { outcome, isLate, reply, message } = exchanges[0] as Exchange;
 	const { log, atUs } = stage;
 	const receivers = receiversOf(exchanges);
 	const agree = (one: string, many: string): string => (receivers.length === 1 ? one : many);
@@ -58,6 +58,7 @@ export function outcomeClause(exchanges: readonly Exchange[], stage: Stage): str
 		case "answerLost":
 			return agree("but the answer is lost", "but their answers are lost");
 		case "answered":
+			if (isLate) return agree("which answers too late", "which answer too late");
 			return reply === null || labelOf(reply, stage) === "answer"
 				? agree("which answers", "which answer")
 				: `which ${agree("answers", "answer")} “${labelOf(reply, stage)}”`;
@@ -67,8 +68,8 @@ export function outcomeClause(exchanges: readonly Exchange[], stage: Stage): str
 	}
 }
 
-const outcomeKey = ({ outcome, reply }: Exchange, stage: Stage): string =>
-	`${outcome} ${reply === null ? "" : labelOf(reply, stage)}`;
+const outcomeKey = ({ outcome, isLate, reply }: Exchange, stage: Stage): string =>
+	`${outcome} ${isLate} ${reply === null ? "" : labelOf(reply, stage)}`;
 
 function byOutcome(exchanges: readonly Exchange[], stage: Stage): readonly (readonly Exchange[])[] {
 	return [...Map.groupBy(exchanges, (exchange) => outcomeKey(exchange, stage)).values()];

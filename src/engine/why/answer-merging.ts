@@ -98,6 +98,11 @@ function asPart(failure: ExplainedFailure, group: Group): ExplainedFailure {
 	return { ...failure, outage: { fromUs, endUs, count: 1, isPart: true }, title, happened: title };
 }
 
+function withUnexplainedBeginning(part: ExplainedFailure, whole: ExplainedFailure): ExplainedFailure {
+	const unexplainedFromUs = required(whole.outage, "the period of an outage").fromUs;
+	return { ...part, outage: { ...required(part.outage, "the period of a part"), unexplainedFromUs } };
+}
+
 /** An outage needs no answer of its own if a check failed during it, and has blamed the same faults and no later one. */
 function covers(check: ExplainedFailure, outage: ExplainedFailure, toleranceUs: number): boolean {
 	const cause = firstCauseOf(outage);
@@ -123,11 +128,16 @@ export function mergeAnswers(answers: readonly Answer[], toleranceUs: number): r
 	);
 	const outages = [...byOutage.values()].flatMap((own) => {
 		const groups = groupByReasons(own);
-		return groups.map((group) => {
-			const joined = joinGroup(group);
-			return groups.length === 1 && !precedesCause(joined) ? asWhole(joined) : asPart(joined, group);
+		const joined = groups.map(joinGroup);
+		const hasUnexplainedBeginning = joined.every(precedesCause);
+		return joined.map((failure, position) => {
+			if (groups.length === 1 && !hasUnexplainedBeginning) return asWhole(failure);
+			const part = asPart(failure, groups[position] as Group);
+			return hasUnexplainedBeginning && position === 0 ? withUnexplainedBeginning(part, failure) : part;
 		});
 	});
-	const uncovered = outages.filter((outage) => !checks.some((check) => covers(check, outage, toleranceUs)));
+	const uncovered = outages.filter(
+		(one) => one.outage?.unexplainedFromUs !== undefined || !checks.some((check) => covers(check, one, toleranceUs)),
+	);
 	return [...checks, ...uncovered, ...interruptions];
 }

@@ -1,6 +1,6 @@
 /**
  * The steps to a failure for which no fault is to blame: what the failing run has, and the run with its cheapest cure
- * lacks. A failure with a cause has a chain instead. Pure.
+ * lacks. A failure with a cause has the nodes' decisions instead. Pure.
  */
 import type { Step } from "../../application/batch/explanation.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";

@@ -47,6 +47,7 @@ function recountedEvent(
 		atUs: event.atUs,
 		body: decodeOrNull(event.body),
 		isUndoing,
+		nodeCount: run.plan.nodes.length,
 		agree: (singular, plural) => (isPlural ? plural : singular),
 		number: (field) => Number(event.fields[field]),
 		text: (field) => String(event.fields[field]),

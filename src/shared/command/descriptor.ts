@@ -182,6 +182,8 @@ export interface RecountedEvent extends Pick<EventTexts, "number" | "text"> {
 	readonly isUndoing: boolean;
 	/** The word that agrees with the subject. */
 	agree(singular: string, plural: string): string;
+	/** Of the whole lab. */
+	readonly nodeCount: number;
 	nodeList(nodes: readonly PlainValue[]): string;
 	duration(us: number): string;
 }

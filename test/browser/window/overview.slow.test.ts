@@ -111,14 +111,14 @@ test("the lab's planned faults can be skipped", async () => {
 	await status(/^Working: ticket requests are succeeding/).waitFor();
 });
 
-test("a link of a chain goes to its time, and the chain stays until the user goes back", async () => {
+test("a step to a failure goes to its time, and the steps stay until the user goes back", async () => {
 	const { page } = driver;
 	await driver.start("tickets", "Start paused");
 	await driver.runUntil("4900ms");
 	await driver.showView("Turning points");
 	await driver.button(/^Causes/).click();
 	await driver.button("What followed").first().click();
-	const link = page.locator(".fault-card .fault-effect", { hasText: /“ticket\?” messages .* were lost/ });
+	const link = page.locator(".fault-steps .fault-effect", { hasText: /gave up waiting for server/ });
 
 	await link.click();
 	await driver.waitForOtherTime("00:04.900");
@@ -128,6 +128,39 @@ test("a link of a chain goes to its time, and the chain stays until the user goe
 	await driver.button("Back to 4.9 s").click();
 	await driver.clockAt("00:04.900").waitFor();
 	await link.waitFor();
+});
+
+test("with several faults, Show why names the failure at once, and tells its story only once that is confirmed", async () => {
+	const { page } = driver;
+	const commands = ["2s pause worker-1", "3s crash db"];
+	await openRun({ lab: "web-shop", freePlay: true, commands, time: "8s" });
+	await driver.button("Show why").click();
+	await page.locator(".untold-failure, .story").first().waitFor();
+	await page
+		.locator(".story")
+		.getByText(/db, which is down/)
+		.waitFor();
+	await card(/db crashed/).waitFor();
+	expect(await page.locator(".untold-failure").count()).toBe(0);
+});
+
+test("a story that shows only half of its cause is withheld, and the cause stands alone", async () => {
+	const { page } = driver;
+	const commands = ["7s crash chicago-door", "12s crash texas-origin"];
+	await openRun({ lab: "movie-night", freePlay: true, commands, time: "20s" });
+	await driver.showView("Checks");
+	const check = page.getByRole("listitem").filter({ hasText: "For all other viewers" });
+	await check.getByRole("button", { name: "Show why" }).click();
+	await page
+		.locator(".untold-failure")
+		.getByText(/^No single request shows the whole cause/)
+		.waitFor();
+	await card(/texas-origin crashed/).waitFor();
+	await driver.clockAt("00:20.000").waitFor();
+	expect(await page.locator(".story").count()).toBe(0);
+	expect(await driver.axe()).toEqual([]);
+	await driver.keyboard.press("Escape");
+	await page.locator(".untold-failure").waitFor({ state: "detached" });
 });
 
 test("Show why goes to the story and steps through it, and its Repair acts on the present", async () => {

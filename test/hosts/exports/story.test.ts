@@ -46,7 +46,8 @@ beforeAll(async () => {
 	const path = folder.file("outage.quorate");
 	await record(path, ["front-door", "--until", "2s", "--set", "ratePerSecond=20", ...crashes]);
 	session = openSession(path);
-	story = (await withStories(explanationOf(outageOf(1_000_000, null)), { session, branch: 0 })).failures[0]!.story!;
+	const unexplained = { ...outageOf(1_000_000, null), causes: [] };
+	story = (await withStories(explanationOf(unexplained), { session, branch: 0 })).failures[0]!.story!;
 });
 afterAll(() => {
 	session.close();
@@ -98,21 +99,26 @@ describe("the report", () => {
 		expect(textOf(descendants(block!, "h4")[0]!)).toContain(story.title);
 		const told = [...story.sentences.map(({ text }) => text), ...story.reasons.map(reasonText)];
 		const paragraphs = descendants(block!, "p").map(textOf);
-		expect(paragraphs.slice(0, told.length + 1)).toEqual([...told, expect.stringMatching(/^Cause: /)]);
-		expect(textOf(descendants(block!, "details")[0]!)).toMatch(/^Measurements.*the queue grew/s);
+		expect(paragraphs.slice(0, told.length)).toEqual(told);
+		expect(paragraphs.slice(told.length)).toContainEqual(expect.stringMatching(/^Cause: /));
 		expect((await new HtmlValidate({ extends: ["html-validate:standard"] }).validateString(html)).results).toEqual([]);
 	});
 
-	test("prints the chain between the story and the cause, without measurements", async () => {
+	test("folds the measurements of a failure that needs no fault", async () => {
+		const { blocks } = await reportOf({ ...outageOf(1_000_000, null, story), causes: [], failsWithoutFaults: true });
+		expect(textOf(descendants(blocks[0]!, "details")[0]!)).toMatch(/^Measurements.*the queue grew/s);
+	});
+
+	test("prints the decisions between the story and the cause, without measurements", async () => {
 		const outage = outageOf(1_000_000, null, story);
 		const link = { kind: "reaction", atUs: 700_000, text: "lb took out <web-1>", nodes: [], index: null } as const;
-		const { blocks } = await reportOf({ ...outage, chainTwins: "fault", steps: [link, ...outage.steps] });
+		const { blocks } = await reportOf({ ...outage, steps: [link], omittedStepCount: 2 });
 		const block = blocks[0]!;
-		expect(descendants(block, "li").map(textOf)).toEqual(["At 0.7 s, lb took out <web-1>.", "So the queue grew."]);
+		expect(descendants(block, "li").map(textOf)).toEqual(["At 0.7 s, lb took out <web-1>.", "and 2 more differences"]);
 		const afterStory = textOf(block)
 			.split(reasonText(story.reasons.at(-1)!))
 			.at(-1);
-		expect(afterStory).toMatch(/What differed from the run without the fault:.*Cause: /s);
+		expect(afterStory).toMatch(/What happened with the cause, and not without it:.*Cause: /s);
 		expect(descendants(block, "details")).toEqual([]);
 	});
 

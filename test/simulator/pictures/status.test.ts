@@ -55,14 +55,14 @@ function sectionsOf(
 	const { view } = required(snapshot, "a snapshot");
 	const faults = activeFaultsOf(view, plan);
 	return listFaultSections({ plan, atUs: view.virtualUs, faults, periods: health.faults, points, failures }).map(
-		({ heading, cards, measurements }) => [
+		({ heading, cards, steps }) => [
 			heading,
-			...cards.map(({ owner, title, active, effects, chain = effects }) => [
+			...cards.map(({ owner, title, active, effects }) => [
 				`${owner}: ${title}`,
 				active.map(({ repair }) => repair?.line).join(),
-				...chain.map(({ text }) => text),
+				...effects.map(({ text }) => text),
 			]),
-			...measurements.map(({ text }) => text),
+			...steps.map(({ text }) => text),
 		],
 	);
 }
@@ -232,6 +232,15 @@ test("a harmless clock jump during an overload is not given as its cause", () =>
 	const { symptom } = input.health.outages.at(-1)!;
 	expect(text.startsWith(`${symptom}.`), text).toBe(true);
 	expect(announcement).toMatch(new RegExp(`^Not working: ${symptom}\\. Meanwhile, db has its clock`));
+});
+
+test("a fault that is known to be the cause no longer comes after “Meanwhile”", () => {
+	const pause = fault(0.2, "pause server-1");
+	const alone = inputAt("ping", 2, [0.2, pause.line]);
+	expect(sentenceOf(alone)).toMatch(/\. Meanwhile, server-1 is paused\.$/);
+	expect(sentenceOf({ ...alone, blamed: [pause] })).toMatch(/\. server-1 is paused\.$/);
+	const both = inputAt("ping", 2, [0.2, pause.line], [0.3, "clock client-1 +1s"]);
+	expect(sentenceOf({ ...both, blamed: [pause] })).not.toMatch(/Meanwhile|clock/);
 });
 
 test.each(["clock server-5 +5s", "crash clients-1", "cut server-4 server-5", "slow server-4 2x"])(
@@ -441,12 +450,12 @@ test("a symptom of both an outage and an invariant is measured once", () => {
 	const common = { failsWithoutFaults: true, steps: [stepAt(2, "a symptom", "symptom")] };
 	const failures = [answer(common), answer({ ...common, check: invariant.id })];
 	const sections = listFaultSections({ plan, atUs: 2_500_000, faults: [], periods: [], points: [], failures });
-	expect(sections).toMatchObject([{ note: "It happens without any fault.", measurements: [{ text: "a symptom" }] }]);
+	expect(sections).toMatchObject([{ note: "It happens without any fault.", steps: [{ text: "a symptom" }] }]);
 });
 
 test("no card of causes that each suffice is empty", () => {
 	const { plan, snapshot, health } = leaderless;
-	const steps = [{ ...stepAt(2.2, "a step"), fault: cut }, stepAt(2.3, "the harm", "symptom")];
+	const steps = [stepAt(2.2, "a step"), stepAt(2.6, "a step that is still to come")];
 	const [needed] = listFaultSections({
 		plan,
 		atUs: 2_500_000,
@@ -456,11 +465,9 @@ test("no card of causes that each suffice is empty", () => {
 		failures: [answer({ causes: [[cut], [crash]], steps, cure: cureOf("preVote: on") })],
 	});
 	expect(needed).toMatchObject({
-		measurements: [],
+		steps: [{ text: "a step" }],
 		cure: { text: "“preVote: on” would prevent it." },
 	});
-	const chained = needed?.cards.filter(({ chain }) => chain !== undefined);
-	expect(chained).toMatchObject([{ command: { line: cut.line }, chain: [{ text: "a step" }] }]);
 	expect(needed?.cards.map(({ verdict }) => verdict)).toEqual(["It is enough by itself.", "It is enough by itself."]);
 });
 

@@ -105,8 +105,8 @@ test("an arrow that stands for a wide fan-out counts its nodes, not repeats", ()
 test("the nodes of the chain are not dimmed, although the story lacks them", () => {
 	const [run, story] = tell("split-brain", 8, ["3s cut server-1 database"]);
 	const { layout, scene } = drawStory(run, { story }, wide);
-	const dimmedWith = (chainNodes: readonly number[]): readonly number[] =>
-		quietScene(layout, scene, story, chainNodes).nodes.flatMap(({ isDimmed }, node) => (isDimmed ? node : []));
+	const dimmedWith = (stepNodes: readonly number[]): readonly number[] =>
+		quietScene(layout, scene, story, stepNodes).nodes.flatMap(({ isDimmed }, node) => (isDimmed ? node : []));
 	const [first, ...others] = dimmedWith([]);
 	expect(first).toBeDefined();
 	expect(dimmedWith([first!])).toEqual(others);

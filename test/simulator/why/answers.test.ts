@@ -32,7 +32,7 @@ describe("labs modelled on incidents", () => {
 			settings: ["sync: on"],
 		});
 		const steps = failures[0]!.steps.map(({ text }) => text).join("\n");
-		expect(steps).toMatch(/n2 lost writes.*n3 became the leader.*without a committed entry/s);
+		expect(steps).toMatch(/n3 became the leader.*without a committed entry/s);
 	});
 
 	test("either crash of a cache overloads the database", () => {

@@ -21,10 +21,10 @@ test("a fault that causes one abort is not enough for ten", () => {
 	expect(wordsOf(explanation)).toContain("Without it, the outage is smaller: 1 transaction");
 });
 
-test("a fault that causes one error is not enough for a check that fails by thirty", () => {
+test("a fault that causes only the first of thirty errors is a cause too", () => {
 	const story = ["1.9s cut client-1 server-1 for 100ms", "1.95s crash server-1 for 3s"];
 	const { failures } = explain(labText("ping"), { story, parameters: { period: "100ms" } });
-	expect(briefly(failures.find(({ amount }) => amount.endsWith("errors"))!).causes).toEqual([[story[1]]]);
+	expect(briefly(failures.find(({ amount }) => amount.endsWith("errors"))!).causes).toEqual([[story[0]], [story[1]]]);
 });
 
 test("a harmless pause is not needed for an outage, although one order fails only with it", () => {

@@ -180,7 +180,7 @@ class Runs {
 	}
 }
 
-/** Outages that begin well before the next fault, also without the later ones, but that no answer is about. */
+/** Outages that begin well before the next fault, also without the later ones, but that no answer is about or admits. */
 function untoldOutages(runs: Runs): readonly string[] {
 	const { run, failures } = runs.whole;
 	return run.outagesUs.flatMap((fromUs) => {
@@ -188,7 +188,8 @@ function untoldOutages(runs: Runs): readonly string[] {
 		const isEarly = (cause: readonly ExplainedFault[]): boolean =>
 			cause.every((fault) => runs.faultOf(fault).atUs < nextUs);
 		const isTold = failures().some(({ failsWithoutFaults, causes }) => failsWithoutFaults || causes.some(isEarly));
-		if (nextUs < fromUs + usPerSecond || isTold) return [];
+		const isAdmitted = failures().some(({ outage }) => outage?.unexplainedFromUs === fromUs);
+		if (nextUs < fromUs + usPerSecond || isTold || isAdmitted) return [];
 		const earlier = runs.with(runs.faults.filter(({ atUs }) => atUs < nextUs)).run;
 		return earlier.outagesUs.some((us) => Math.abs(us - fromUs) < 2_000) ? `untold: the outage from ${fromUs} µs` : [];
 	});
@@ -206,6 +207,8 @@ export interface Comparison {
 	readonly failures: readonly ExplainedFailure[];
 	/** Each begins with its kind. */
 	readonly contradictions: readonly string[];
+	/** The failures that have no story. */
+	readonly withheldCount: number;
 }
 
 export function compareStoriesWithBlame(schedule: Schedule): Comparison {
@@ -213,7 +216,7 @@ export function compareStoriesWithBlame(schedule: Schedule): Comparison {
 	const failures = runs.whole.failures();
 	const ofAnswers = failures.flatMap((failure, position) => {
 		const { story, check } = failure;
-		const own = story ? new Answer(failure, story, runs).contradictions() : ["silent: no story"];
+		const own = story ? new Answer(failure, story, runs).contradictions() : [];
 		const hasTwin = failures.slice(0, position).some((earlier) => areTwins(earlier, failure));
 		return [...own, ...(hasTwin ? ["twice: one reason, two causes"] : [])].map(
 			(text) => `${text} (${check ?? "outage"} at ${failure.atUs} µs)`,
@@ -222,6 +225,7 @@ export function compareStoriesWithBlame(schedule: Schedule): Comparison {
 	const isSilent = failures.length === 0 && runs.whole.run.outagesUs.length > 0;
 	return {
 		failures,
+		withheldCount: failures.filter(({ story }) => !story).length,
 		contradictions: [...(isSilent ? ["silent: no answer"] : []), ...untoldOutages(runs), ...ofAnswers],
 	};
 }

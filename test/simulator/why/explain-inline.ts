@@ -94,7 +94,7 @@ export function briefly({ check, causes, notNeeded, remedies }: ExplainedFailure
 export function wordsOf(explanation: Explanation): string {
 	const paragraphs = explanationBlocks(explanation).flatMap((block) => [
 		...block.paragraphs,
-		...block.chain,
+		...block.decisions,
 		...block.measurements,
 	]);
 	return paragraphs.flatMap(({ text, items = [] }) => [text, ...items]).join("\n");

@@ -2,9 +2,10 @@
 import { expect, test } from "vitest";
 import type { ExplainedFailure } from "../../../src/application/batch/explanation.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
+import { questionOf } from "../../../src/engine/why/failure-story.ts";
 import { labText } from "../../support/runs/lab-run.ts";
 import { storyLines } from "../../support/runs/told-run.ts";
-import { briefly, explainSaved, saveRun, toldRunOf, withStories, wordsOf } from "./explain-inline.ts";
+import { briefly, explainSaved, saveRun, toldRunOf, withStories } from "./explain-inline.ts";
 
 const noCures = { seeksCures: false };
 const play = (lab: string, seconds: number, typed: readonly string[]) =>
@@ -66,11 +67,10 @@ test("a cut that stops the drawn request is not called unneeded, and no monitor 
 	const explanation = withStories(explainSaved(saved, undefined, noCures), toldRunOf(saved));
 	const failure = explanation.failures[0]!;
 	expect(briefly(failure)).toMatchObject({ causes: [["3s crash cache"]], notNeeded: [] });
-	expect(wordsOf(explanation)).toContain(
-		"stops a message of the story: 2s cut app db (user). Without it, visits still",
-	);
-	expect(wordsOf(explanation)).toContain(", because of “3s crash cache”.");
-	expect(storyLines(failure.story!, saved.plan).join()).not.toMatch(/monitor|replica/);
+	expect(failure.story).toBeNull();
+	const told = toldRunOf(saved).tell(questionOf(failure))!;
+	expect(told.obstacles).toContainEqual({ atUs: 2_000_000, line: "cut app db" });
+	expect(storyLines(told, saved.plan).join()).not.toMatch(/monitor|replica/);
 });
 
 test("repeated retries share one sentence, and all their arrows have its number", () => {

@@ -4,7 +4,7 @@ import type { ExplainedFailure } from "../../../src/application/batch/explanatio
 import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
-import { labText } from "../../support/runs/lab-run.ts";
+import { labIds, labPlan, labText, reducedParameters } from "../../support/runs/lab-run.ts";
 import type { ToldRun } from "../../support/runs/told-run.ts";
 import { explainSaved, saveRun, toldRunOf, withStories } from "./explain-inline.ts";
 
@@ -62,7 +62,7 @@ function stepsOf(plan: Plan): fc.Arbitrary<readonly Target[]> {
 }
 
 /** Each fault is still active when the next one begins. No node is stopped twice, and there is one partition at most. */
-export async function overlappingFaults(plan: Plan, seed: number): Promise<readonly Fault[]> {
+async function overlappingFaults(plan: Plan, seed: number): Promise<readonly Fault[]> {
 	const gapUs = fc.integer({ min: 800, max: 3_500 }).map((ms) => ms * 1_000);
 	const step = fc.record({ targets: stepsOf(plan), gapUs, overlapUs: fc.option(gapUs, { freq: 2 }) });
 	const keysOf = ({ kind, nodes }: Target): string => (kind === "partition" ? kind : nodes.join());
@@ -78,6 +78,15 @@ export async function overlappingFaults(plan: Plan, seed: number): Promise<reado
 		const endUs = overlapUs === null ? Number.POSITIVE_INFINITY : nextUs + overlapUs;
 		return targets.map((target) => ({ ...target, atUs, endUs }));
 	});
+}
+
+/** Its drives wear out over months, and nobody sends it a request. */
+export const labsWithRequests: readonly string[] = labIds.filter((lab) => lab !== "ten-thousand-drives");
+
+export async function scheduleOf(lab: string, seed: number): Promise<Schedule> {
+	const parameters = reducedParameters[lab] ?? {};
+	const faults = await overlappingFaults(labPlan(lab, { freePlay: true, parameters }), seed);
+	return { lab, parameters, seed, untilUs: 18_000_000, faults };
 }
 
 export function commandOf({ lab, parameters, seed, untilUs, faults }: Schedule): string {

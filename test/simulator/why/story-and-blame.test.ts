@@ -6,7 +6,7 @@ import { labText } from "../../support/runs/lab-run.ts";
 import { trueStoryOf } from "../story/check-story.ts";
 import { compareStoriesWithBlame } from "./contradictions.ts";
 import { briefly, explainSaved, incident, saveRun, toldRunOf, withStories, wordsOf } from "./explain-inline.ts";
-import type { Fault } from "./overlapping-runs.ts";
+import { type Fault, scheduleOf } from "./overlapping-runs.ts";
 
 type Saved = ReturnType<typeof saveRun>;
 
@@ -67,10 +67,10 @@ test.each([
 		"answered 90% of ping within 40ms",
 		"The check allows 10% of the requests to fail or be late. The crash of a causes 11 failed or late requests, and the crash of b adds 13.",
 	],
-])("the story of “%s” says what each fault has added", (expression, sentence) => {
-	const [check] = explainWithStories(saveRun(twoClients(expression), { story: twoCrashes })).failures;
-	expect(check!.story!.sentences.at(-1)!.text).toBe(sentence);
-	expect(check!.amount).toMatch(/^24 /);
+])("the answer about “%s” says what each fault has added", (expression, sentence) => {
+	const explanation = explainWithStories(saveRun(twoClients(expression), { story: twoCrashes }));
+	expect(wordsOf(explanation)).toContain(sentence);
+	expect(explanation.failures[0]).toMatchObject({ amount: expect.stringMatching(/^24 /), story: null });
 });
 
 test("a request that was overdue before two later crashes is shown with the crash that is to blame", () => {
@@ -170,17 +170,20 @@ test.each([
 	expect(contradictions).toEqual([]);
 });
 
-test("the chain names every crash of a large cause", () => {
-	const crashes = [1, 2, 3, 4, 5].map((server) => `${1000 + 100 * server}ms crash web-${server}`);
-	const saved = saveRun(labText("front-door"), {
-		freePlay: true,
-		parameters: { ratePerSecond: "20" },
-		untilUs: 4_000_000,
-		typed: crashes,
-	});
-	const { failures } = explainWithStories(saved);
-	const large = failures.find(({ causes }) => causes[0]!.length > 3)!;
-	expect(large.steps.filter(({ isFault }) => isFault)).toHaveLength(large.causes[0]!.length);
+test("a check is blamed on the fault of its first violation, however mild that alone is", () => {
+	const typed = ["2500ms crash balancer", "3894ms partition {balancer} {*}", "5620ms restart balancer"];
+	const { failures } = explainWithStories(play("front-door", 812, 18, typed));
+	const check = failures.find(({ check }) => check === "visits-succeed")!;
+	expect(briefly(check).causes).toContainEqual(["2.5s crash balancer"]);
+	expect(reasonText(check.story!.reasons[0]!)).toContain("balancer is down");
+});
+
+test("a story whose reason is a pause that the cause excuses is withheld, although no arrow shows the pause", async () => {
+	const { failures, contradictions } = compareStoriesWithBlame(await scheduleOf("elections", 543));
+	const excused = failures.filter(({ causes }) => !causes.flat().some(({ line }) => line.includes("pause")));
+	expect(excused).not.toEqual([]);
+	expect(excused.flatMap(({ story }) => story?.reasons.map(reasonText) ?? []).join()).not.toContain("paused");
+	expect(contradictions).toEqual([]);
 });
 
 test("work that is first noticed after a repair gets an answer", () => {

@@ -42,7 +42,7 @@ export interface StoryPicture {
 	readonly untilNumber?: number | null;
 	readonly timers?: readonly Tag[];
 	/** The nodes of the chain from the cause to the failure. */
-	readonly chainNodes?: readonly number[];
+	readonly stepNodes?: readonly number[];
 }
 
 const labelPxMin = 13.5;
@@ -166,7 +166,7 @@ function paintTag({ surface, palette }: Painter, tag: StoryText<Tag>, fontPx: nu
 export function paintStory(painter: Painter, scene: TopologyScene, picture: StoryPicture): StoryLayout {
 	const { surface, palette, layout } = painter;
 	const { story, untilNumber = null, timers = [] } = picture;
-	const quiet = quietScene(layout, scene, story, picture.chainNodes);
+	const quiet = quietScene(layout, scene, story, picture.stepNodes);
 	const backdrop = backdropOf(painter, quiet);
 	const { fontPx } = backdrop;
 	const tags = [...storyTags(layout, quiet, story), ...timers].filter(({ node }) => foldOf(layout, node) === undefined);

@@ -57,15 +57,15 @@ function fitsAsCaption({ vertices, style }: TopologyLayout, node: number, look: 
 
 /**
  * The cluster with only its faults, its leaders and the story's notes.
- * @param chainNodes are not dimmed, even if the story lacks them
+ * @param stepNodes are not dimmed, even if the story lacks them
  */
 export function quietScene(
 	layout: TopologyLayout,
 	scene: TopologyScene,
 	story: Story,
-	chainNodes: readonly number[] = [],
+	stepNodes: readonly number[] = [],
 ): TopologyScene {
-	const actors = new Set([...actorsOf(story), ...chainNodes, ...story.arrows.flatMap(({ peers }) => peers)]);
+	const actors = new Set([...actorsOf(story), ...stepNodes, ...story.arrows.flatMap(({ peers }) => peers)]);
 	const nodes = scene.nodes.map((look, node): NodeLook => {
 		const { name, role, leaderTitle, skew, faults, isSelected = false } = look;
 		const state = look.state === "suspected" || look.state === "consideredDead" ? "up" : look.state;

@@ -9,6 +9,7 @@ import {
 } from "../../../application/batch/explanation.ts";
 import type { CausesView, FailureCauses, Symptoms } from "../../../application/contract/cause-calls.ts";
 import { toHex } from "../../../core/digest.ts";
+import { proofOf } from "../../../engine/why/failure-story.ts";
 import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { experimentEndUs } from "../../../engine/why/saved-run.ts";
 import { registry, serviceTables } from "../../../os/registry.ts";
@@ -96,6 +97,8 @@ export function toCausesView({ failures, runCount, obstacle }: Explanation, save
 			failsWithoutFaults: failure.failsWithoutFaults,
 			cure: cureView(failure.remedies, saved),
 			steps: failure.steps.map((step) => ({ ...step, nodes: [...step.nodes] })),
+			omittedStepCount: failure.omittedStepCount ?? 0,
+			proof: proofOf(failure, saved.plan),
 		})),
 		runCount,
 		obstacle,

@@ -43,22 +43,22 @@ function storyParagraph({ title, atUs, sentences, reasons }: Story): Paragraph {
 	};
 }
 
-function printParagraphs(paragraphs: readonly Paragraph[], indent: string, terminal: Terminal): void {
+function printParagraphs(paragraphs: readonly Paragraph[], indent: string, terminal: Pick<Terminal, "line">): void {
 	for (const { text, items = [] } of paragraphs) {
 		terminal.line(`${indent}${printable(text)}`);
 		for (const item of items) terminal.line(`${indent}  ${printable(item)}`);
 	}
 }
 
-export function printExplanation(explanation: Explanation, terminal: Terminal): void {
+export function printExplanation(explanation: Explanation, terminal: Pick<Terminal, "line" | "style">): void {
 	const blocks = explanationBlocks(explanation);
 	if (blocks.length > 0) terminal.line(terminal.style(explanationHeading(explanation), "bold"));
-	for (const { failures, stories, paragraphs, chain, measurements } of blocks) {
+	for (const { failures, stories, paragraphs, decisions, measurements } of blocks) {
 		for (const { heading, detail } of failures) {
 			terminal.line(`  ${terminal.style(printable(heading), "red")}`);
 			if (detail !== "") terminal.line(terminal.style(`    Found: ${printable(detail)}`, "dim"));
 		}
-		printParagraphs([...stories.map(storyParagraph), ...chain, ...paragraphs], "    ", terminal);
+		printParagraphs([...stories.map(storyParagraph), ...decisions, ...paragraphs], "    ", terminal);
 		if (measurements.length > 0) terminal.line("    Measurements:");
 		printParagraphs(measurements, "      ", terminal);
 		terminal.line();

@@ -27,11 +27,13 @@ export async function findStory(session: Session, { atUs, explain }: StorySearch
 	if (session.damage !== null) throw refusal("A damaged session cannot show why it failed");
 	if (session.header.detail === "summary")
 		throw refusal("This session was saved without its messages, so it cannot show why it failed");
-	const failures = ((await explain())?.failures ?? []).filter(({ story }) => story != null);
+	const all = (await explain())?.failures ?? [];
+	if (all.length === 0) throw refusal("Quorate found no failed check and no outage to draw");
+	const failures = all.filter(({ story }) => story != null);
 	const rankOf = (failure: ExplainedFailure): number =>
 		atUs === undefined ? Number(failure.outage?.isHarmless === true) : distanceUs(failure, atUs);
 	failures.sort((a, b) => rankOf(a) - rankOf(b));
 	const story = failures[0]?.story;
-	if (story == null) throw refusal("Quorate found no failed check and no outage to draw");
+	if (story == null) throw refusal("No single request shows the whole cause, so there is no story to draw");
 	return story;
 }

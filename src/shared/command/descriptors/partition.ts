@@ -136,7 +136,7 @@ const partition: CommandDescriptor<"groups", NoArguments, "networkPartitioned"> 
 			order: 120,
 			noun: ["partition", "partitions"],
 			text: (event) => `network partitioned: ${event.groups()}`,
-			recount({ body, nodeList, isUndoing }) {
+			recount({ body, nodeCount, nodeList, isUndoing }) {
 				const groups = (Array.isArray(body) ? body : []).filter((group) => Array.isArray(group));
 				const [first = "nodes", ...others] = groups.slice(0, namedGroupsMax).map(nodeList);
 				const text =
@@ -144,7 +144,9 @@ const partition: CommandDescriptor<"groups", NoArguments, "networkPartitioned"> 
 						? `a partition split the network into ${groups.length} groups`
 						: `a partition separated ${first} from ${others.join(", and both from ")}`;
 				const [smallest = []] = groups.toSorted((a, b) => a.length - b.length);
-				const title = groups.length === 2 ? `a partition cut off ${nodeList(smallest)}` : text;
+				// A node that is on no side still reaches both.
+				const isCutOff = groups.length === 2 && groups.flat().length >= nodeCount;
+				const title = isCutOff ? `a partition cut off ${nodeList(smallest)}` : text;
 				if (isUndoing)
 					return { topic: "healed partitions", text: "the partition was partly healed", title, label: partlyHealed };
 				return { topic: "partitions", text, title, label: "partition" };

@@ -76,7 +76,7 @@ export async function loadStory(
 ): Promise<StoryPicture | undefined> {
 	if ("story" in choice) return choice;
 	const { story } = await run.client.call("log.story", { runId: run.id, subject: choice.subject, atUs });
-	return story === null ? undefined : { story };
+	return story !== null && run.story.judge({ subject: choice.subject, story }) === "shown" ? { story } : undefined;
 }
 
 async function loadAside(

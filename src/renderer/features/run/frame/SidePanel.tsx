@@ -27,13 +27,13 @@ const panels: { readonly [side in Exclude<SideView, "home" | "why">]: readonly [
 	guide: [strings.side.guide, Guide],
 };
 
-/** A request that the user follows and a chain of causes take the place of `home` without having asked for it. */
+/** A request that the user follows and the steps to a failure take the place of `home` without having asked for it. */
 function useSideView(): SideView {
 	const { story, causes } = useRun();
 	const side = useRunState((state) => state.side);
-	const hasStory = useStore(story.store, ({ open }) => open !== null);
-	const isInChain = useStore(causes.store, ({ held }) => held !== null);
-	return side === "home" && (hasStory || isInChain) ? "why" : side;
+	const hasStory = useStore(story.store, ({ open, untold }) => (open ?? untold) !== null);
+	const isAtStep = useStore(causes.store, ({ held }) => held !== null);
+	return side === "home" && (hasStory || isAtStep) ? "why" : side;
 }
 
 export function SidePanel(): ReactElement {

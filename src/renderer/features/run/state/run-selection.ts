@@ -34,7 +34,7 @@ export class RunSelection {
 			detail: null,
 			causality: selection?.kind === "event" ? store.get().causality : null,
 		});
-		// A turning point or a link of a chain only rings its nodes.
+		// A turning point or a step to a failure only rings its nodes.
 		const hasCard = selection !== null && selection.kind !== "step";
 		if (!hasCard && store.get().side === "selection") store.set({ side: "home" });
 		if (selection?.kind !== "event") return;

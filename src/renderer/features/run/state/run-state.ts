@@ -47,7 +47,7 @@ export type Selection =
 	| LinksTarget
 	| { readonly kind: "event"; readonly index: number }
 	| { readonly kind: "check"; readonly id: string }
-	/** A turning point, or a link in the chain from a fault to its failure. Its nodes are marked while its time is displayed. */
+	/** A turning point, or a step from a fault to its failure. Its nodes are marked while its time is displayed. */
 	| { readonly kind: "step"; readonly atUs: number; readonly text: string; readonly nodes: readonly number[] }
 	| null;
 

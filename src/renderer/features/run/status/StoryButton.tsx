@@ -37,7 +37,7 @@ function announcementOf({ story: { title, sentences, reasons }, untilNumber }: O
 export function StoryButton({ situation }: { readonly situation: Situation }): ReactElement {
 	const run = useRun();
 	const stories = run.story;
-	const { failures, open, origin } = useStore(stories.store, (state) => state);
+	const { failures, open, untold, origin } = useStore(stories.store, (state) => state);
 	// Only the service knows that a saved session is a lesson's.
 	const isWithheld = useStore(run.causes.store, ({ obstacle }) => obstacle === "withheld");
 	const offered = JSON.stringify(isWithheld ? [] : failuresOf(situation));
@@ -63,7 +63,7 @@ export function StoryButton({ situation }: { readonly situation: Situation }): R
 					ref={button}
 					type="button"
 					className="button status-why"
-					aria-busy={isOpen && open === null}
+					aria-busy={isOpen && open === null && untold?.isWithheld !== true}
 					onClick={onClick}
 				>
 					{isOpen ? backLabel(origin) : labels.show}
@@ -71,6 +71,7 @@ export function StoryButton({ situation }: { readonly situation: Situation }): R
 			)}
 			<p className="hidden-visually" aria-live="polite">
 				{open !== null && announcementOf(open)}
+				{untold?.isWithheld === true && labels.withheld}
 			</p>
 		</>
 	);

@@ -1,4 +1,4 @@
-/** Reads from the run's health whether it works at the displayed time. It counts nothing and knows no causes. Pure. */
+/** Reads from the run's health whether it works at the displayed time. It counts nothing and finds no causes. Pure. */
 import type { Symptoms } from "../../../../application/contract/cause-calls.ts";
 import { outlineLab } from "../../../../drawing/lab-outline.ts";
 import { captionsByName, serviceProfiles } from "../../../../os/profiles.ts";
@@ -21,7 +21,7 @@ import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { isInClosingPause, withoutClosingPause } from "./closing-pause.ts";
-import { activeFaultsOf, groupFaults, singleFaults } from "./fault-groups.ts";
+import { activeFaultsOf, groupFaults, periodsOf, singleFaults, type TestedFault } from "./fault-groups.ts";
 import { listFaultRows } from "./fault-rows.ts";
 
 export interface SituationInput {
@@ -31,6 +31,8 @@ export interface SituationInput {
 	/** `behind`: `health` has not been read yet, or is from before a seek. */
 	readonly account: "current" | "behind" | "failed";
 	readonly conclusion: ServiceConclusion | undefined;
+	/** The faults that the experiments have found to be causes. */
+	readonly blamed?: readonly TestedFault[];
 }
 
 export interface FailedCheck {
@@ -65,6 +67,8 @@ export interface Situation {
 	readonly faults: readonly string[];
 	/** Like `faults`, for those that are known to cause `lostQuorum`. */
 	readonly quorumFaults: readonly string[];
+	/** How many of the active faults are known to be causes. */
+	readonly blame: "none" | "some" | "all";
 	/** As the side column lists them. */
 	readonly faultCount: number;
 	/** A clause: "a leader needs 3 of the 5 servers". */
@@ -210,6 +214,16 @@ function userOf(
 	return { ...health.experience, reaction: owner === null ? null : (reaction?.text.replace(who, () => owner) ?? null) };
 }
 
+function blameOf({ plan, health, blamed = [] }: SituationInput, view: StateSnapshot["view"]): Situation["blame"] {
+	if (blamed.length === 0) return "none";
+	const periods = new Set(blamed.flatMap((fault) => periodsOf(fault, health.faults, plan)));
+	const faults = activeFaultsOf(withoutClosingPause(view, health.faults, plan), plan);
+	const verdicts = groupFaults(faults, health.faults, view.virtualUs).map(
+		({ period }) => !!period && periods.has(period),
+	);
+	return !verdicts.includes(true) ? "none" : verdicts.includes(false) ? "some" : "all";
+}
+
 export function assessSituation(input: SituationInput): Situation {
 	const { snapshot, plan, health, conclusion } = input;
 	// A hidden fault may show only in the work. A reason or a conclusion could give away its node or its time.
@@ -226,6 +240,7 @@ export function assessSituation(input: SituationInput): Situation {
 			...measured,
 			faults: [],
 			quorumFaults: [],
+			blame: "none",
 			faultCount: 0,
 			lostQuorum: null,
 			concerns: [],
@@ -242,6 +257,7 @@ export function assessSituation(input: SituationInput): Situation {
 		...measured,
 		faults: summariseFaults(withoutClosingPause(snapshot.view, health.faults, plan), lab),
 		quorumFaults: lostQuorum === undefined ? [] : summariseQuorumFaults(lostQuorum, snapshot.view, lab),
+		blame: blameOf(input, snapshot.view),
 		faultCount: singleFaults(rows).filter(({ kind }) => kind !== "restart").length,
 		lostQuorum: lostQuorum?.text ?? null,
 		concerns: [problem, reason?.text, health.unhandled].filter((clause) => clause !== undefined),

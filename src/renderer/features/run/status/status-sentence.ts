@@ -1,6 +1,6 @@
 /**
- * Words a situation in one line: a headline, one finding, and the faults. It names a fault as a cause only for a lost
- * quorum, which needs no experiment. Pure.
+ * Words a situation in one line: a headline, one finding, and the faults. It names a fault as a cause only after the
+ * experiments, or for a lost quorum, which needs none. Pure.
  */
 
 import { capitalise } from "../../../../shared/check/check-sentence.ts";
@@ -77,9 +77,12 @@ const faultCountOf = ({ faultCount }: Situation): readonly string[] =>
 const faultWordings = (situation: Situation): readonly string[] =>
 	situation.faultCount === 0 ? [] : [...situation.faults, ...faultCountOf(situation)];
 
-/** Beside trouble, a fault would read as its cause, although it may be harmless. */
-const faultAsides = (situation: Situation): readonly string[] =>
-	situation.faultCount === 0 ? [] : [...situation.faults.map(labels.meanwhile), ...faultCountOf(situation)];
+/** Beside trouble, a fault reads as its cause. A clause for causes and harmless faults alike would misplace one kind. */
+function faultAsides(situation: Situation): readonly string[] {
+	const { blame, faults, faultCount } = situation;
+	if (blame === "all") return faultWordings(situation);
+	return [...(blame === "none" && faultCount > 0 ? faults.map(labels.meanwhile) : []), ...faultCountOf(situation)];
+}
 
 /** The trouble with as much about the faults as there is room for. */
 const troubleDrafts = (situation: Situation, ...trouble: Draft): readonly Draft[] => [

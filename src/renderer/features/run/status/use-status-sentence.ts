@@ -14,10 +14,11 @@ export function useStatusSentence(run: RunController): {
 	const account = useStore(accountFeedOf(run), (state) => state);
 	const conclusion = useServiceConclusion(run);
 	const { health } = account;
+	const blamed = useStore(run.causes.store, (state) => state.failures).flatMap(({ causes }) => causes.flat());
 	const situation = useDerived(
 		run.store,
 		(state) => state.listed,
-		(snapshot) => assessSituation({ plan, snapshot, health, conclusion, account: accountStanding(account) }),
+		(snapshot) => assessSituation({ plan, snapshot, health, conclusion, blamed, account: accountStanding(account) }),
 	);
 	return { situation, sentence: describeSituation(situation, plan) };
 }

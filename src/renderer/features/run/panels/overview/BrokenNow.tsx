@@ -17,12 +17,12 @@ export function BrokenNow(): ReactElement | null {
 	const { story, causes, terminal } = useRun();
 	// The summary has the active and the planned faults, and Show why has the causes.
 	const hasSummary = useStore(terminal.store, ({ isOpen }) => !isOpen);
-	const hasStory = useStore(story.store, ({ open }) => open !== null);
-	const isInChain = useStore(causes.store, ({ held }) => held !== null);
+	const hasStory = useStore(story.store, ({ open, untold }) => (open ?? untold) !== null);
+	const isAtStep = useStore(causes.store, ({ held }) => held !== null);
 	const sections = useFaultSections(null);
 	const fold = useFold();
 	const [wantsCauses, setWantsCauses] = useState(false);
-	if (hasStory || isInChain) return null;
+	if (hasStory || isAtStep) return null;
 	const cause = sections.find(({ kind }) => kind === "needed");
 	const showsCauses = wantsCauses && cause !== undefined;
 	const Chevron = showsCauses ? ChevronDown : ChevronUp;

@@ -25,25 +25,24 @@ export function useCanRepair(): boolean {
 	return useOwnState((state) => shownUs(state) < state.run.untilUs);
 }
 
-/** All chains and measurements are folded together. */
+/** The steps of all failures are folded together. */
 export interface FoldState {
 	readonly isOpen: boolean;
 	setOpen(isOpen: boolean): void;
 }
 
 interface FaultCardProps {
-	readonly fold: FoldState;
 	readonly card: FaultCard;
 	readonly kind: FaultSection["kind"];
 	/** Beside a story, which tells the effects. The buttons then share a row, so that they stay in view. */
 	readonly isBrief: boolean;
 }
 
-export function FaultCardView({ card, kind, fold, isBrief }: FaultCardProps): ReactElement {
+export function FaultCardView({ card, kind, isBrief }: FaultCardProps): ReactElement {
 	const run = useRun();
 	const app = useApp();
 	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
-	const { title, atUs, index, owner, command, effects, chain, verdict } = card;
+	const { title, atUs, index, owner, command, effects, verdict } = card;
 	const nodes = useRunState((state) => state.listed?.view.nodes);
 	const active = mergeWholeGroups(card.active, run.plan, nodes ?? []);
 	const [only] = active.length === 1 ? active : [];
@@ -83,8 +82,7 @@ export function FaultCardView({ card, kind, fold, isBrief }: FaultCardProps): Re
 				only.members.length > 0 && <FaultRows faults={active} hasRepairs={false} />
 			)}
 			{verdict !== "" && !isBrief && <p className="fault-verdict">{verdict}</p>}
-			{!isBrief && (chain === undefined || !fold.isOpen) && <Effects effects={effects} />}
-			{chain !== undefined && <StepFold label={labels.chain} steps={chain} fold={fold} />}
+			{!isBrief && <Effects effects={effects} />}
 			{!isBrief && without}
 		</li>
 	);
@@ -93,10 +91,11 @@ export function FaultCardView({ card, kind, fold, isBrief }: FaultCardProps): Re
 interface StepFoldProps {
 	readonly label: string;
 	readonly steps: readonly Effect[];
+	readonly omittedCount: number;
 	readonly fold: FoldState;
 }
 
-export function StepFold({ label, steps, fold }: StepFoldProps): ReactElement {
+export function StepFold({ label, steps, omittedCount, fold }: StepFoldProps): ReactElement {
 	const Chevron = fold.isOpen ? ChevronDown : ChevronRight;
 	const onClick = ({ currentTarget }: MouseEvent<HTMLButtonElement>): void => {
 		flushSync(() => fold.setOpen(!fold.isOpen));
@@ -104,11 +103,12 @@ export function StepFold({ label, steps, fold }: StepFoldProps): ReactElement {
 		currentTarget.parentElement?.scrollIntoView({ block: "nearest" });
 	};
 	return (
-		<div className="fault-chain">
+		<div className="fault-steps">
 			<button type="button" className="fault-fold" aria-expanded={fold.isOpen} onClick={onClick}>
 				<Chevron aria-hidden="true" /> {label}
 			</button>
 			{fold.isOpen && <Effects effects={steps} />}
+			{fold.isOpen && omittedCount > 0 && <p className="overview-note">{labels.more(omittedCount)}</p>}
 		</div>
 	);
 }

@@ -17,7 +17,7 @@ import "./overview.css";
 
 const labels = strings.overview.faults;
 
-/** It starts open if the user has come from a link of a chain. */
+/** It starts open if the user has come from a step. */
 export function useFold(): FoldState {
 	const [isOpen, setOpen] = useState(useRun().causes.store.get().held !== null);
 	return { isOpen, setOpen };
@@ -44,19 +44,26 @@ export function Faults({ sections, fold, story, children }: FaultsProps): ReactE
 		<div className="overview-part overview-faults">
 			<Scroll label={labels.label} ref={scrollerRef}>
 				{story}
-				{sections.map(({ kind, heading, note, folded, cards: own, measurements, cure }) => (
+				{sections.map(({ kind, heading, note, folded, cards: own, steps, omittedStepCount, cure }) => (
 					<Fragment key={`${kind} ${kind === "needed" ? own.map(({ key }) => key).join() : ""}`}>
 						<h2>{heading}</h2>
 						{note !== "" && <p className="overview-text">{note}</p>}
 						<FaultRows faults={folded} />
 						<ul>
 							{own.slice(0, rowsMax).map((card) => (
-								<FaultCardView key={card.key} card={card} kind={kind} fold={fold} isBrief={story !== undefined} />
+								<FaultCardView key={card.key} card={card} kind={kind} isBrief={story !== undefined} />
 							))}
 							{own.length > rowsMax && <li className="overview-note">{labels.more(own.length - rowsMax)}</li>}
 						</ul>
 						{cure !== null && story === undefined && <CureView cure={cure} />}
-						{measurements.length > 0 && <StepFold label={labels.measurements} steps={measurements} fold={fold} />}
+						{steps.length > 0 && (
+							<StepFold
+								label={own.length > 0 ? labels.followed : labels.measurements}
+								steps={steps}
+								omittedCount={omittedStepCount}
+								fold={fold}
+							/>
+						)}
 					</Fragment>
 				))}
 				{children}
@@ -74,7 +81,7 @@ export function Faults({ sections, fold, story, children }: FaultsProps): ReactE
 	);
 }
 
-/** Returns from a link of a chain to the time that the chain explains. */
+/** Returns from a step to the time of its failure. */
 function BackToFailure({ atUs }: { readonly atUs: number }): ReactElement {
 	const run = useRun();
 	return (
@@ -86,22 +93,26 @@ function BackToFailure({ atUs }: { readonly atUs: number }): ReactElement {
 	);
 }
 
-/** The progress of the search for the cause, or the way back from a link of its chain. */
+/** The progress of the search for the cause, or the way back from one of its steps. */
 export function CauseSearch(): ReactElement | null {
 	const { causes } = useRun();
 	const heldUs = useStore(causes.store, ({ held }) => held?.atUs);
 	const status = useStore(causes.store, (state) => state.status);
 	const runCount = useStore(causes.store, (state) => state.runCount);
-	const isOutdated = useStore(causes.store, (state) => state.obstacle === "notRepeated");
+	const isQueued = useStore(causes.store, (state) => state.isQueued);
+	const obstacle = useStore(causes.store, (state) => state.obstacle);
 	if (heldUs !== undefined) return <BackToFailure atUs={heldUs} />;
-	if (isOutdated) return <RunAgainNote className="overview-note" text={strings.overview.search.outdated} />;
+	if (obstacle === "notRepeated")
+		return <RunAgainNote className="overview-note" text={strings.overview.search.outdated} />;
+	if (obstacle === "runLimit" || obstacle === "tooLarge")
+		return <p className="overview-note">{strings.overview.search[obstacle]}</p>;
 	if (status === "off") return <p className="overview-note">{strings.solvers.noCauses}</p>;
 	if (status !== "running" && status !== "stopped") return null;
 	const isRunning = status === "running";
 	const { search } = strings.overview;
 	return (
 		<p className="overview-note overview-search">
-			{isRunning ? search.running(runCount) : search.stopped}{" "}
+			{isQueued ? search.queued : isRunning ? search.running(runCount) : search.stopped}{" "}
 			<button type="button" className="overview-link" onClick={() => (isRunning ? causes.cancel() : causes.retry())}>
 				{isRunning ? search.cancel : search.retry}
 			</button>

@@ -2,32 +2,52 @@
 import { StepForward } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
 import type { FailureCauses } from "../../../../../application/contract/cause-calls.ts";
-import { reasonText, type StorySentence } from "../../../../../shared/story/story.ts";
+import { reasonText, type StorySentence, type StorySubject } from "../../../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { isFocusLost } from "../../../../parts/focus.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import type { Failure, OpenStory } from "../../state/story-controller.ts";
-import { isToldBy } from "../../state/story-failure.ts";
+import type { Failure, OpenStory, UntoldStory } from "../../state/story-controller.ts";
+import { isToldBy, type ToldStory } from "../../state/story-failure.ts";
 import { Sentence } from "./Sentence.tsx";
 import "./story.css";
 
 const labels = strings.overview.story;
 
+function Heading({ text }: { readonly text: string }): ReactElement {
+	const heading = useRef<HTMLHeadingElement>(null);
+	// The button that opened the story may have gone with its panel.
+	useEffect(() => void (isFocusLost() && heading.current?.focus()), []);
+	return (
+		<h2 ref={heading} tabIndex={-1}>
+			{text}
+		</h2>
+	);
+}
+
+const isSameFailure = (a: StorySubject, b: StorySubject): boolean =>
+	a.kind === "outage" ? b.kind === "outage" : JSON.stringify(a) === JSON.stringify(b);
+
+/** Names the failure whose story the experiments have not confirmed. */
+export function UntoldFailure({ untold: { subject, isWithheld } }: { readonly untold: UntoldStory }): ReactElement {
+	const failures = useStore(useRun().story.store, (state) => state.failures);
+	const label = failures.find((failure) => isSameFailure(failure.subject, subject))?.label ?? labels.failure;
+	return (
+		<section className="untold-failure" aria-label={label}>
+			<Heading key={JSON.stringify(subject)} text={label} />
+			<p className="soft">{isWithheld ? labels.withheld : labels.awaited}</p>
+		</section>
+	);
+}
+
 export function StoryPanel({ open }: { readonly open: OpenStory }): ReactElement {
 	const stories = useRun().story;
 	const { story, subject, snapshot, untilNumber } = open;
 	const { title, sentences, reasons, arrows, worked } = story;
-	const heading = useRef<HTMLHeadingElement>(null);
-	// The button that opened the story may have gone with its panel.
-	// biome-ignore lint/correctness/useExhaustiveDependencies: each new subject must rerun the effect
-	useEffect(() => void (isFocusLost() && heading.current?.focus()), [subject]);
 	return (
 		<section className="story" aria-label={title}>
-			<h2 ref={heading} tabIndex={-1}>
-				{title}
-			</h2>
+			<Heading key={JSON.stringify(subject)} text={title} />
 			{snapshot !== null && <p className="soft">{labels.drawnAt(formatAccountTime(story.atUs))}</p>}
 			<ol>
 				{sentences.map((sentence) => (
@@ -72,7 +92,7 @@ function Line({ sentence, untilNumber }: LineProps): ReactElement {
 const causesKeyOf = ({ causes }: FailureCauses): string => JSON.stringify(causes);
 
 /** The kinds of work that suffer in the same outage for other reasons than the open story's. */
-function listOtherWork(open: OpenStory, explained: readonly FailureCauses[]): readonly Failure[] {
+function listOtherWork(open: ToldStory, explained: readonly FailureCauses[]): readonly Failure[] {
 	const { subject } = open;
 	const own = explained.find((failure) => isToldBy(open, failure));
 	if (subject.kind !== "outage" || own === undefined) return [];
@@ -88,14 +108,11 @@ function listOtherWork(open: OpenStory, explained: readonly FailureCauses[]): re
 }
 
 /** Leads to the stories of the other failures, and back from a request that worked. */
-export function OtherFailures({ open }: { readonly open: OpenStory }): ReactElement | null {
+export function OtherFailures({ open }: { readonly open: ToldStory }): ReactElement | null {
 	const stories = useRun().story;
 	const failures = useStore(stories.store, (state) => state.failures);
 	const explained = useStore(useRun().causes.store, (state) => state.failures);
-	const isOpen = ({ subject }: Failure): boolean =>
-		subject.kind === "outage"
-			? open.subject.kind === "outage"
-			: JSON.stringify(subject) === JSON.stringify(open.subject);
+	const isOpen = ({ subject }: Failure): boolean => isSameFailure(subject, open.subject);
 	const others = [...listOtherWork(open, explained), ...failures.filter((failure) => !isOpen(failure))];
 	if (others.length === 0) return null;
 	return (

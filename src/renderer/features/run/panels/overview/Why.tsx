@@ -1,20 +1,21 @@
-/** The side column during Show why: the story and the faults that caused its failure, or only their chain. */
+/** The side column during Show why: the story and the faults that caused its failure, or only those faults. */
 import { type ReactElement, useEffect } from "react";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { CauseSearch, Faults, useFold } from "./Faults.tsx";
-import { OtherFailures, StoryPanel } from "./StoryPanel.tsx";
+import { OtherFailures, StoryPanel, UntoldFailure } from "./StoryPanel.tsx";
 import { useFaultSections } from "./use-fault-sections.ts";
 
 export function Why(): ReactElement {
-	const open = useStore(useRun().story.store, (state) => state.open);
-	const sections = useFaultSections(open);
+	const { open, untold } = useStore(useRun().story.store, (state) => state);
+	const sections = useFaultSections(open ?? untold, { hasStory: open !== null });
 	// It outlasts a story, which a visit to a step ends.
 	const fold = useFold();
 	const { setOpen } = fold;
-	// No service has a reason for such a story, so only the chain can tell the mechanism.
-	const generalSubject = open?.story.reasons.every(({ isGeneral }) => isGeneral) ? open.subject : null;
-	useEffect(() => void (generalSubject !== null && setOpen(true)), [generalSubject, setOpen]);
+	// Without a story or a service's reason, only the steps can tell the mechanism.
+	const isGeneral = open?.story.reasons.every((reason) => reason.isGeneral) ?? untold?.isWithheld === true;
+	const generalSubject = isGeneral ? (open ?? untold)?.subject : undefined;
+	useEffect(() => void (generalSubject !== undefined && setOpen(true)), [generalSubject, setOpen]);
 	return (
 		<div className={open === null ? "overview" : "overview has-story"} tabIndex={-1}>
 			{open !== null && (
@@ -22,7 +23,15 @@ export function Why(): ReactElement {
 					<OtherFailures open={open} />
 				</Faults>
 			)}
-			{open === null && sections.length > 0 && <Faults sections={sections} fold={fold} />}
+			{untold !== null && (
+				<>
+					<UntoldFailure untold={untold} />
+					<Faults sections={sections} fold={fold}>
+						<OtherFailures open={untold} />
+					</Faults>
+				</>
+			)}
+			{open === null && untold === null && sections.length > 0 && <Faults sections={sections} fold={fold} />}
 			<CauseSearch />
 		</div>
 	);

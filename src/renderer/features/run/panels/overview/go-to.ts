@@ -1,4 +1,4 @@
-/** Moves the displayed time from a turning point, a fault or a link of its chain. */
+/** Moves the displayed time from a turning point, a fault or a step to its failure. */
 import type { RunController } from "../../state/run-controller.ts";
 
 /** Shows the time, and selects its event if that is known. The panel stays open. */
@@ -23,7 +23,7 @@ export function goToTurningPoint(run: RunController, { atUs, text, nodes }: Step
 	void run.selection.select({ kind: "step", atUs, text, nodes });
 }
 
-/** Like `goToTurningPoint`, for a link in a chain. The chain stays visible. */
+/** Like `goToTurningPoint`, for a step to a failure. The steps stay visible. */
 export function goToStep(run: RunController, step: Step): void {
 	run.causes.holdDuring(() => goToTurningPoint(run, step));
 }

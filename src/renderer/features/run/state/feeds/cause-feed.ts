@@ -23,15 +23,17 @@ export interface CauseState {
 	readonly failures: readonly FailureCauses[];
 	/** Experiments so far. */
 	readonly runCount: number;
+	/** The search waits for another one. */
+	readonly isQueued: boolean;
 	readonly obstacle: CausesView["obstacle"];
-	/** Set while the user visits the links of a chain, at whose times the failure may not have happened yet. */
+	/** Set while the user visits the steps to a failure, at whose times the failure may not have happened yet. */
 	readonly held: HeldAnswer | null;
 }
 
 export interface HeldAnswer extends Pick<CauseState, "status" | "failures"> {
 	/** The time that it explains. */
 	readonly atUs: number;
-	/** Its first fault or link. */
+	/** Its first fault or step. */
 	readonly fromUs: number;
 }
 
@@ -59,7 +61,7 @@ function questionOf(symptoms: Symptoms, state: RunState): Question {
 	const changes = symptoms.isOutageOver === true ? [] : state.marks;
 	const lastChange = changes.findLast(({ atUs, mark }) => mark !== null && atUs <= nowUs);
 	const outageKey = symptoms.outageSinceUs === null ? "" : `${symptoms.outageSinceUs} ${lastChange?.index}`;
-	// The counts of a chain grow with its outage, so a paused run asks again. The earlier answer stays meanwhile.
+	// The counts of the steps grow with their outage, so a paused run asks again. The earlier answer stays meanwhile.
 	const isGrowing = outageKey !== "" && symptoms.isOutageOver !== true && !isPlaying(state);
 	const part = isGrowing ? Math.floor((nowUs * partsPerRun) / horizonUs(state)) : null;
 	return { symptoms, outageKey, key: JSON.stringify([symptoms.checks.toSorted(), outageKey, part]) };
@@ -88,11 +90,18 @@ interface ShownOutage {
 
 /** After a further fault or repair, an outage's causes still explain how it began. The rest may have changed. */
 function withoutClaimsOnPresent(failure: FailureCauses): FailureCauses {
-	return { ...failure, notNeeded: [], worsening: [], cure: null };
+	return { ...failure, notNeeded: [], worsening: [], cure: null, proof: undefined };
 }
 
 export class CauseFeed {
-	readonly store = new Store<CauseState>({ status: "idle", failures: [], runCount: 0, obstacle: null, held: null });
+	readonly store = new Store<CauseState>({
+		status: "idle",
+		failures: [],
+		runCount: 0,
+		isQueued: false,
+		obstacle: null,
+		held: null,
+	});
 	readonly #dependencies: CauseFeedDependencies;
 	readonly #requests = new LatestRequest({ run: (_: void, signal) => this.#find(signal) });
 	readonly #unsubscribe: () => void;
@@ -153,13 +162,13 @@ export class CauseFeed {
 		const isNew = question?.key !== this.#question?.key;
 		this.#question = question;
 		if (question === null || (question.key !== this.#runningKey && !isPlaying(state))) this.#requests.abort();
-		if (isNew || this.#delay !== undefined) this.#schedule(isPlaying(state));
+		if (isNew || this.#delay !== undefined) this.#schedule(this.#pinned === null && isPlaying(state));
 		if (isNew) this.#publish();
 	}
 
 	/**
-	 * Keeps the present answer for as long as the displayed time stays within its chain.
-	 * @param move changes the displayed time to that of a link
+	 * Keeps the present answer for as long as the displayed time stays within its steps.
+	 * @param move changes the displayed time to that of a step
 	 */
 	holdDuring(move: () => void): void {
 		const { status, failures, held } = this.store.get();
@@ -219,7 +228,7 @@ export class CauseFeed {
 		if (question === null || (this.#answers.get(question.key)?.status ?? "running") !== "running") return;
 		const request = { runId: store.get().run.id, atUs: Math.round(shownUs(this.#state)), symptoms: question.symptoms };
 		const unsubscribe = client.on("causes", ({ runId, atUs, found }) => {
-			if (runId === request.runId && atUs === request.atUs) this.#update(question, found);
+			if (runId === request.runId && atUs === request.atUs) this.#update(question, { isQueued: false, ...found });
 		});
 		this.#runningKey = question.key;
 		try {
@@ -273,6 +282,7 @@ export class CauseFeed {
 			status: question === null ? "idle" : (answer?.status ?? "running"),
 			failures: JSON.stringify(failures) === JSON.stringify(previous) ? previous : failures,
 			runCount: answer?.runCount ?? 0,
+			isQueued: answer?.isQueued === true && answer.status === "running",
 			obstacle: answer?.obstacle ?? null,
 		});
 	}

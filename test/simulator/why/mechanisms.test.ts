@@ -1,18 +1,12 @@
-/** The links between a fault and its failure, and the settings that cure it. */
+/** What happens between a fault and its failure, and the settings that cure it. */
 import { expect, test } from "vitest";
 import type { ExplainedFailure, Step } from "../../../src/application/batch/explanation.ts";
-import { executeInline } from "../../../src/engine/run/headless-run.ts";
-import { Explainer } from "../../../src/engine/why/explainer.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
-import { observedRun } from "../../../src/engine/why/observed-run.ts";
-import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { serviceTables } from "../../../src/os/registry.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { storyLines, ToldRun } from "../../support/runs/told-run.ts";
 import { trueStoryOf } from "../story/check-story.ts";
-import { expectTrueChains } from "./chain-truth.ts";
-import { briefly, explain, incident, saveRun, wordsOf } from "./explain-inline.ts";
+import { briefly, explain, incident } from "./explain-inline.ts";
 
 const textsOf = ({ steps }: ExplainedFailure, wanted: Step["kind"]): string =>
 	steps.flatMap(({ kind, text }) => (kind === wanted ? [text] : [])).join("\n");
@@ -48,58 +42,11 @@ function storyTextOf(text: string, check: string, story: readonly string[] = [])
 	return storyLines(trueStoryOf(run, check), run.plan).join("\n");
 }
 
-/** The chain of a lab's first failure, once its sentences have been checked against both runs. */
-function trueChainOf(text: string): string {
-	const [failure] = expectTrueChains(saveRun(text)).failures;
-	return failure!.steps.map((step) => step.text).join("\n");
-}
-
-test.each([
-	["cold-caches", /restarted with empty memory.*messages to origin by .*, instead of \d.*origin was overloaded/s],
-	["sick-balancer", /“error 500”.*kept sending .* to lb-active .* \d+ “health check” messages without an error/s],
-	["lost-blocks", /considered .* dead.*ordered a new copy on host-a-.* in the same rack.*were wiped.*were lost/s],
-	["two-active", /“heartbeat” messages .* were lost.*gave up waiting for a heartbeat.*took over.*split brain/s],
-])("the chain of %s tells its mechanism", (name, mechanism) => expect(trueChainOf(incident(name))).toMatch(mechanism));
-
-test("the chain tells once that a crashed node lost writes", () => {
-	const powerCut = `
-id: power-cut
-title: A power cut
-shows: Block servers that do not sync lose power together.
-duration: 6s
-nodes:
-  - { name: user, role: client, services: [{ service: files-user, config: { think: 200ms, removeRatio: 0 } }] }
-  - { name: meta, services: [{ service: store }, { service: files-steward }] }
-  - name: blocks-{n}
-    count: 3
-    disk: { cacheLoss: 1 }
-    services: [{ service: files-blocks, config: { rack: "rack-{n}", sync: "off" } }]
-links: [{ between: [[user, meta, blocks-*], [meta, blocks-*]], latency: 1ms }]
-scenario: [3s crash blocks-* for 1s]
-checks: [{ id: durable, expression: holds files.noneLost, shows: Every saved file can be read. }]
-`;
-	const lines = trueChainOf(powerCut).split("\n");
-	expect(lines.filter((line) => /blocks-2.* lost writes/.test(line))).toHaveLength(1);
-});
-
-test("the chain is printed with its times, and only a failure without a fault has measurements", () => {
-	expect(wordsOf(explain(incident("two-active")))).toMatch(
-		/What differed from the run without the fault:\nAt 3.0 s, the link .* was cut.\nFrom 3.0 s, .*\nSo by 3.8 s, 2 nodes/s,
-	);
+test("a failure has the decisions that followed its fault, or measurements if no fault is to blame", () => {
+	const [blamed] = explanationBlocks(explain(incident("two-active")));
+	expect([blamed?.decisions.length, blamed?.measurements.length]).toEqual([1, 0]);
 	const [overloaded] = explanationBlocks(explain(retryStorm.replace("20ms", "60ms").replace(/scenario:.*/, "")));
-	expect([overloaded?.chain.length, overloaded?.measurements.length !== 0]).toEqual([0, true]);
-});
-
-test("no run records its messages before the first cause is known", () => {
-	const explainer = new Explainer(serviceTables, saveRun(incident("two-active")));
-	const experiments = explainer.experiments();
-	let step = experiments.next();
-	while (step.done !== true && step.value.trials[0]!.trace === undefined) {
-		const input = explainer.inputOf(step.value.trials[0]!);
-		step = experiments.next([executeInline(engineContext, observedRun(serviceTables, input))]);
-	}
-	expect(step.done).toBe(false);
-	expect(explainer.result("cancelled").failures[0]).toMatchObject({ causes: [[{}]], obstacle: null });
+	expect([overloaded?.decisions.length, overloaded?.measurements.length !== 0]).toEqual([0, true]);
 });
 
 test("the story of a retry storm says that retries outlast the repair, and having none cures it", () => {
@@ -107,7 +54,7 @@ test("the story of a retry storm says that retries outlast the repair, and havin
 		/The retries of users keep the load high: .* \d+ of \d+ requests/,
 	);
 	const failure = explain(retryStorm).failures[0]!;
-	expect(textsOf(failure, "reaction")).toMatch(/users sent \d+ “request” messages to server.*piled up at server/s);
+	expect(textsOf(failure, "reaction")).toMatch(/users gave up waiting.*users (retried|tried|sent)/s);
 	expect(briefly(failure).settings).toContain("retries: 0");
 });
 
@@ -130,7 +77,7 @@ test("a story says that a lost message is not sent again, but only after the rep
 	expect(storyTextOf(lab, id, ["300ms cut node-1 node-2"])).not.toContain("After the repair");
 });
 
-test("the chain of a program has the lines that it logs only with the fault", () => {
+test("the steps of a program have the lines that it logs only with the fault", () => {
 	const lab = `
 id: program
 title: Program
@@ -160,41 +107,29 @@ checks: [{ id: judged, expression: holds program.judge, shows: The client gets i
 	expect(failure.steps.filter(({ text }) => text.includes("“round"))).toEqual([]);
 });
 
-test("the chain names the node that crashed in the critical section", () => {
-	const typed = ["1380ms crash node-2", "4485ms restart node-2"];
-	const failure = explain(labText("mutual-exclusion"), { seed: 42, typed }).failures[0]!;
-	expect(textsOf(failure, "reaction")).toContain("node-2 was inside the critical section");
-	expect(failure.observed).toMatch(/^(node-\d, ){4}node-\d and node-\d still wait/);
-});
-
-test("the chain has no effect of a fault that was not needed", () => {
+test("the steps have no effect of a fault that was not needed", () => {
 	const typed = ["3s crash database", "15s restart database"];
 	const failure = explain(labText("split-brain"), { seed: 42, typed, untilUs: 19_440_000 }).failures[0]!;
 	expect(briefly(failure).notNeeded).toEqual(["5s cut server-1 server-2"]);
-	expect(textsOf(failure, "symptom")).toMatch(/\d+ orders/);
-	expect(textsOf(failure, "reaction")).not.toContain("server-2");
+	expect(failure.steps).not.toEqual([]);
+	expect(textsOf(failure, "reaction")).not.toMatch(/heartbeat|take over|took over/);
 });
 
-test("missing votes lead to aborts", () => {
-	const typed = ["5s crash participant-2 for 5s"];
-	const { failures } = explain(labText("two-phase-commit"), { seed: 42, typed, untilUs: 20_000_000 });
-	const failure = failures.find(({ causes }) => causes[0]?.[0]?.owner === "user")!;
-	expect(textsOf(failure, "reaction")).toContain("aborted because a vote did not arrive in time");
-});
-
-test("the chain of a check ends before a later fault, whose outage is another failure", () => {
+test("the steps of a check end before a later fault, whose outage is another failure", () => {
 	const failure = explain(incident("lock-with-lease")).failures.find(({ check }) => check === "kept")!;
 	const secondPauseUs = 10_000_000;
 	expect(failure.atUs).toBeLessThan(secondPauseUs);
-	expect(failure.steps.length).toBeGreaterThan(1);
+	expect(failure.steps.length).toBeGreaterThan(0);
 	expect(failure.steps.filter(({ atUs }) => atUs >= secondPauseUs)).toEqual([]);
 });
 
-test("a silence that an earlier crash began is not listed under a later one", () => {
-	const typed = ["1856ms crash server-3", "11379ms crash server-1", "12815ms crash server-5", "12815ms crash server-4"];
-	const plan = { ...labPlan("leader-election", { freePlay: true }), untilUs: 17_600_000 };
-	const { failures } = expectTrueChains(saveRun(labText("leader-election"), { plan, seed: 42, typed }));
-	const { steps } = failures.find(({ chainTwins }) => chainTwins === "allFaults")!;
-	const silences = steps.filter(({ text }) => /sent no .* to server-3|^server-3 sent no/.test(text));
-	expect([...new Set(silences.map(({ fault }) => fault?.line))]).toEqual(["crash server-3"]);
+test("a count of decisions does not mix two phases", () => {
+	const typed = ["2s crash web-1", "5s crash web-2 web-3 web-4 web-5"];
+	const options = { freePlay: true, parameters: { ratePerSecond: "20" }, untilUs: 9_000_000, typed };
+	const { steps } = explain(labText("front-door"), options).failures.find(({ causes }) => causes[0]?.length === 2)!;
+	const [early, late] = ["web-1", "web-2"].map((server) =>
+		steps.filter(({ text }) => text.includes(server) && text.includes(" down")),
+	);
+	expect(early).not.toEqual([]);
+	expect(late!.filter((step) => step.atUs < 5_000_000 || early!.includes(step))).toEqual([]);
 });
