@@ -16,6 +16,7 @@ import { settingCodes, uselessEntryCodes } from "../../shared/lab/problem-cause.
 import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { attachmentCountMax } from "../../shared/plan/attachments.ts";
+import type { ServiceFreePlay } from "../../shared/plan/free-play.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { isLabFilePath, isPackedPath, programLimits } from "../../shared/program/source-path.ts";
 import { isWasmText } from "../../shared/program/wasm-text.ts";
@@ -133,6 +134,7 @@ const serviceView = z.strictObject({
 	name: text(63),
 	settings: list(setting, 1_000),
 	needs: serviceNeeds,
+	freePlay: z.strictObject({ config: z.record(text(63), text(200)) }) as z.ZodType<Pick<ServiceFreePlay, "config">>,
 	/** The message, fact and measurement names that checks may use. */
 	names: list(text(200), 10_000),
 	invariants: list(text(200), 1_000),

@@ -45,7 +45,7 @@ export interface LabGraph {
 const pairsMax = 50_000;
 
 export const isGroupName = (template: string): boolean => template.includes("{n}");
-const pairKey = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
+export const pairKey = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** The vertices that a name, a pattern or a `@region` selects. */
 export function matching(vertices: readonly Vertex[], target: string): readonly Vertex[] {
@@ -125,16 +125,23 @@ function readEdges(
 		const ownLatency = asMap(own).region === undefined ? entryOf(node).latency : undefined;
 		const latency = region?.kind === "region" ? resolve(ownLatency ?? entryOf(region).latency) : "";
 		if (region !== undefined && latency !== "")
-			edges.set(pairKey(node.name, region.name), { between: [node.name, region.name], latency, path: region.path });
+			edges.set(pairKey(node.name, region.name), {
+				between: [node.name, region.name],
+				latency,
+				latencyBack: latency,
+				path: region.path,
+			});
 	}
 	let pairCount = 0;
 	for (const { value, path } of mapsAt(data, ["links"])) {
-		const latency = resolve(value.latency ?? asMap(value.forward).latency);
+		const latency = resolve(asMap(value.forward).latency ?? value.latency);
+		const latencyBack = resolve(asMap(value.backward).latency ?? value.latency);
 		const secondEnd = endAt([...path, "between", 1]);
 		for (const { name: a } of endAt([...path, "between", 0])) {
 			for (const { name: b } of secondEnd) {
 				if (++pairCount > pairsMax) return edges;
-				if (a !== b && !edges.has(pairKey(a, b))) edges.set(pairKey(a, b), { between: [a, b], latency, path });
+				if (a !== b && !edges.has(pairKey(a, b)))
+					edges.set(pairKey(a, b), { between: [a, b], latency, latencyBack, path });
 			}
 		}
 	}

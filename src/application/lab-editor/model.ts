@@ -7,6 +7,8 @@ import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
 import type { Path } from "../../shared/lab/problems.ts";
 import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import type { Setting, SettingType } from "../../shared/lab/settings.ts";
+import type { ServiceFreePlay } from "../../shared/plan/free-play.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import type { ServiceProfile } from "../../shared/service/profile.ts";
 
 /** Zero-based UTF-16 offsets in the text as it was passed in; `to` is exclusive. */
@@ -28,6 +30,7 @@ export interface ServiceDescription extends Partial<ServiceProfile> {
 	readonly name: string;
 	readonly settings?: readonly Setting[] | undefined;
 	readonly needs?: ServiceNeeds | undefined;
+	readonly freePlay?: Pick<ServiceFreePlay, "config"> | undefined;
 	/** Message, span, measurement and fact names, for completing checks. */
 	readonly names?: readonly string[] | undefined;
 	readonly invariants?: readonly string[] | undefined;
@@ -38,7 +41,27 @@ export interface ServiceDescription extends Partial<ServiceProfile> {
 export type Catalogue = readonly ServiceDescription[];
 
 export type PartKind =
-	"client" | "balancer" | "server" | "backend" | "database" | "monitor" | "program" | "switch" | "group" | "region";
+	| "client"
+	| "balancer"
+	| "server"
+	| "backend"
+	| "database"
+	| "raft"
+	| "monitor"
+	| "program"
+	| "switch"
+	| "group"
+	| "region";
+
+/** A run whose commands become the scenario of its lab. */
+export interface KeptRun {
+	readonly plan: Plan;
+	/** The user's commands, such as `6s crash web-3`. */
+	readonly lines: readonly string[];
+	/** False if the run left out the lab's scenario, as free play does. The commands then replace it. */
+	readonly hasScenario: boolean;
+	readonly reachedUs: number;
+}
 
 export type LabEdit =
 	/** Sets a value, and creates missing parents. */
@@ -90,6 +113,7 @@ export type LabEdit =
 	| { readonly kind: "connect" | "disconnect"; readonly between: readonly [string, string] }
 	| { readonly kind: "addParameter"; readonly parameter?: { readonly [key: string]: PlainValue } | undefined }
 	| { readonly kind: "addCheck"; readonly expression?: string | undefined; readonly shows?: string | undefined }
+	| ({ readonly kind: "keepRun" } & KeptRun)
 	/** Inserts lines such as `6s crash web-3` in time order, into the scenario that the lab or `variant` runs. */
 	| { readonly kind: "addScenario"; readonly lines: readonly string[]; readonly variant?: string | undefined };
 
@@ -142,8 +166,9 @@ export interface OutlineVertex {
 
 export interface OutlineEdge {
 	readonly between: readonly [string, string];
-	/** As written, with parameters at their defaults; empty if missing. */
+	/** From the first end to the second. As written, with parameters at their defaults; empty if missing. */
 	readonly latency: string;
+	readonly latencyBack: string;
 	/** A link's entry, or a region's entry for the link from a node to its region. */
 	readonly entry: OutlineEntry;
 }

@@ -2,7 +2,7 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Path } from "../../shared/lab/problems.ts";
 import { readGraph } from "./lab-graph.ts";
-import type { EntryKind, Outline, OutlineEntry, TextRange } from "./model.ts";
+import type { EntryKind, Outline, OutlineEdge, OutlineEntry, TextRange } from "./model.ts";
 import { asList, asMap, asText, mapsAt, rawAt, stringsWithin } from "./raw-data.ts";
 import {
 	isBlock,
@@ -104,7 +104,7 @@ export function readOutline(text: string): Outline | undefined {
 			hasGroupPosition,
 			entry: entryOf(path),
 		})),
-		edges: edges.map(({ between, latency, path }) => ({ between, latency, entry: entryOf(path) })),
+		edges: edges.map(({ path, ...edge }) => ({ ...edge, entry: entryOf(path) })),
 		rangeOf: (path) => rangeOf(tree, path),
 		pathAt: (offset) => pathAt(tree, offset),
 	};
@@ -118,4 +118,12 @@ export function entryOfPath({ entries }: Outline, [section, index]: Path): Outli
 /** The entry at a cursor position or at the start of a problem. */
 export function entryAt(outline: Outline, offset: number): OutlineEntry | undefined {
 	return entryOfPath(outline, outline.pathAt(offset));
+}
+
+/** Such as "10 ms", or "100 ms to n2, 5 ms back". */
+export function latencyLabel({ between, latency, latencyBack }: OutlineEdge): string {
+	const [there, back] = [latency, latencyBack].map((text) =>
+		text.replace(/^([\d.]+)(?=[a-zµ])/, "$1 ").replace(/ us$/, " µs"),
+	);
+	return there === back ? `${there}` : `${there || "?"} to ${between[1]}, ${back || "?"} back`;
 }

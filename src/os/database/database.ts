@@ -84,6 +84,7 @@ export const serverDefinition: ServiceDefinition = {
 	settings: serverSettings,
 	needs: {
 		needsDrive: true,
+		isPassive: true,
 		isCluster: true,
 		clusterSetting: "shard",
 		sendsTo: [{ service: serverService }, { service: monitorService, nodes: "first" }],
@@ -99,6 +100,7 @@ export const monitorDefinition: ServiceDefinition = {
 	settings: monitorSettings,
 	needs: {
 		needsDrive: true,
+		isPassive: true,
 		requires: [{ service: serverService }],
 		sendsTo: [{ service: serverService }],
 		linksTo: [{ to: serverService }],

@@ -253,7 +253,12 @@ export const quorumStoreDefinition: ServiceDefinition = {
 	invariants: quorumInvariants,
 	bodies: quorumBodies,
 	settings: quorumSettings,
-	needs: { needsDrive: true, isCluster: true, sendsTo: [{ service: quorumStoreService }] },
+	needs: {
+		needsDrive: true,
+		isCluster: true,
+		sendsTo: [{ service: quorumStoreService }],
+		answers: [{ message: getMessage }],
+	},
 	configure: readQuorumConfig,
 	// Without sync, answers can refer to data that is not on the disk yet. The lab shows the result.
 	outputCommit: ({ sync }: QuorumConfig) => sync,

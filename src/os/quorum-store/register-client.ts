@@ -8,7 +8,7 @@ import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { listInstances } from "../../shared/plan/plan.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
-import { StoreClient, storeRegister } from "../database/store-client.ts";
+import { eitherStore, StoreClient, storeRegister } from "../database/store-client.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
 import { Linearizable } from "../store/invariants.ts";
@@ -139,6 +139,7 @@ export const registerClientDefinition: ServiceDefinition = {
 		},
 	],
 	settings,
+	needs: { sendsTo: [eitherStore], calls: [{ message: getMessage }] },
 	freePlay: {
 		actions: [
 			{ title: "Write a value", request: "write" },

@@ -178,6 +178,7 @@ export const storeDefinition: ServiceDefinition = {
 	settings: storeSettings,
 	needs: {
 		needsDrive: true,
+		isPassive: true,
 		isCluster: true,
 		needsMajority: true,
 		sendsTo: [{ service: storeServiceName }],

@@ -1,9 +1,10 @@
 /** The `card` section of a lab: the values with which its card starts free play, and what comes with them. Pure. */
-import { selectsNode } from "../plan/plan-index.ts";
 import { findIgnoringCase } from "../text/nearest.ts";
 import { normaliseDashes } from "../text/typed-text.ts";
-import { type ParameterValue, resolveVariantValues } from "./parameters.ts";
-import type { NodeFile } from "./schema.ts";
+import { addSpares, type Cluster, isModelOf } from "./added-spares.ts";
+import { resolveVariantValues } from "./parameters.ts";
+import type { Path } from "./problems.ts";
+import type { LinkFile, NodeFile } from "./schema.ts";
 import { type LabHead, type LabSections, toEntries } from "./sections.ts";
 import type { FileSource, LabSource } from "./source.ts";
 
@@ -25,24 +26,34 @@ export function readCardValues(
 }
 
 /** A session does not record how it was started, so free play with the card's values counts as the card's. */
-export const hasCardValues = (values: ReadonlyMap<string, ParameterValue>, cardValues: CardValues): boolean =>
+export const hasCardValues = (values: ReadonlyMap<string, unknown>, cardValues: CardValues): boolean =>
 	Object.entries(cardValues).every(([name, value]) => String(values.get(name)) === value);
 
-const isGroupOf = (target: string, { name, role = "node", count }: NodeFile): boolean =>
-	count !== undefined && selectsNode(target, { name: name.replace("{n}", "1"), role });
-
-/** The entries of `nodes`, with the card's spares at the ends of their groups. An unknown group is only a warning. */
-export function withCardSpares(source: FileSource, { card, nodes }: LabSections): LabSections["nodes"] {
-	const spares = toEntries(card.spares, ["card", "spares"]);
-	for (const { value, path } of spares) {
-		if (!nodes.isComplete || nodes.entries.some((entry) => isGroupOf(value.nodes, entry.value))) continue;
+/** The entries of `nodes` and `links`, with the card's spares. An unknown group is only a warning. */
+export function withCardSpares(
+	source: FileSource,
+	{ card, nodes, links }: LabSections,
+): Pick<LabSections, "nodes" | "links"> {
+	let cluster: Cluster<NodeFile, LinkFile> = {
+		nodes: nodes.entries.map(({ value }) => value),
+		links: links.entries.map(({ value }) => value),
+	};
+	const nodePaths = nodes.entries.map(({ path }) => path);
+	for (const { value, path } of toEntries(card.spares, ["card", "spares"])) {
+		const models = [...nodes.entries.entries()].filter(([, entry]) => isModelOf(value.nodes, entry.value));
+		for (const [index, model] of models) {
+			cluster = addSpares(cluster, { index, count: value.count });
+			if (cluster.nodes.length > nodePaths.length) nodePaths.push(model.path);
+		}
+		if (!nodes.isComplete || models.length > 0) continue;
 		const range = source.locate([...path, "nodes"]);
 		source.warnings.add(range.offset, `the card adds no spares to ${value.nodes}: there is no such group`, range);
 	}
-	const entries = nodes.entries.map(({ value: file, path }) => {
-		const added = spares.reduce((sum, { value }) => sum + (isGroupOf(value.nodes, file) ? value.count : 0), 0);
-		const value = added === 0 ? file : { ...file, count: (file.count ?? 1) + added, spare: (file.spare ?? 0) + added };
-		return { value, path };
-	});
-	return { ...nodes, entries };
+	return {
+		nodes: { ...nodes, entries: cluster.nodes.map((value, index) => ({ value, path: nodePaths[index] as Path })) },
+		links: {
+			...links,
+			entries: links.entries.map(({ path }, index) => ({ value: cluster.links[index] as LinkFile, path })),
+		},
+	};
 }

@@ -63,7 +63,7 @@ export interface CallNeed extends MessageNeed {
 export interface ServiceNeeds {
 	/** The service stops its node at boot if that has no drive. */
 	readonly needsDrive?: boolean;
-	/** The service does its work only on request. The editor warns if no other service sends to its node. */
+	/** The service does its work only on request, apart from housekeeping. The editor warns if no request reaches it. */
 	readonly isPassive?: boolean;
 	/** All instances form one cluster: the editor links them, and gives a new member the settings of the others. */
 	readonly isCluster?: boolean;

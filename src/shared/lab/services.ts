@@ -57,7 +57,7 @@ export const endInvariantsOf = ({ invariants = [] }: ServiceInfo): string[] =>
 type ServiceOverride = Exclude<VariantFile["services"], undefined>[number];
 
 /** Deep-merges two configs. Lists are replaced as a whole; null removes a key. */
-function mergeConfigs(base: ConfigMap, override: ConfigMap): ConfigMap {
+export function mergeConfigs(base: ConfigMap, override: ConfigMap): ConfigMap {
 	const result: { [key: string]: PlainValue } = { ...base };
 	for (const [key, value] of Object.entries(override)) {
 		const existing = result[key];

@@ -75,7 +75,7 @@ test("a program of 128 KB is saved, folded in the transcript, and kept by Undo, 
 	expect(await terminal.prompt.inputValue()).toBe(text);
 
 	await driver.chooseMenuItem("Menu", "This run", "Save as scenario");
-	await driver.page.getByText(/added to the scenario/i).waitFor();
+	await driver.page.getByText(/scenario now has only your/).waitFor();
 	await driver.button("Run the lab").click();
 	await terminal.answer(/^131072 a\.py$/).waitFor();
 });

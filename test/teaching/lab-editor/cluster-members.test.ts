@@ -26,7 +26,7 @@ scenario:
 ${lines.map((line) => `  - ${line}\n`).join("")}`;
 }
 
-const addDatabase: LabEdit = { kind: "addPart", part: "database" };
+const addDatabase: LabEdit = { kind: "addPart", part: "raft" };
 const addToWeb: LabEdit = { kind: "addService", path: ["nodes", 1], service: "store" };
 const addCluster: LabEdit = { kind: "addReadyPart", part: "raft-cluster" };
 

@@ -81,6 +81,7 @@ test("a second monitor is refused, or reported if it shares a node", () => {
 	const text = edit(empty, primary);
 	expect(() => edit(text, addNode("db-monitor"))).toThrow(/^exists/);
 	expect(warningsOf(edit(text, { kind: "addService", path: ["nodes", 0], service: "db-monitor" }))).toEqual([
+		expect.stringContaining("nothing in this lab sends requests to the service db-monitor on monitor"),
 		expect.stringContaining("a database has one monitor"),
 	]);
 });

@@ -27,7 +27,7 @@ test("a position in the text belongs to its entry and its field", () => {
 });
 
 test("an edit says which entry it added", () => {
-	const result = applyEdit(lab, { kind: "addPart", part: "database" });
+	const result = applyEdit(lab, { kind: "addPart", part: "raft" });
 	expect(result.isApplied && entryOfPath(outlineOf(result.text), result.added ?? [])?.label).toBe("db-1");
 });
 

@@ -31,7 +31,10 @@ test("servers that no client or balancer names get one warning for their group",
 	]);
 	const balancer = node("door", "balancer", { servers: "spare-*" });
 	expect(unusedIn({ nodes: [crowd("door"), balancer, spares] })).toEqual([]);
-	expect(unusedIn({ nodes: [...site, balancer, spares] })).toEqual([expect.stringContaining("balancer on door")]);
+	expect(unusedIn({ nodes: [...site, balancer, spares] })).toEqual([
+		expect.stringContaining("balancer on door"),
+		expect.stringContaining("web-server on spare-1 and spare-2"),
+	]);
 });
 
 test("a lab without a client is only unfinished", () => {

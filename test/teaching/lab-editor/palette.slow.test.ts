@@ -55,10 +55,14 @@ const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], ex
 		[...visitsSucceed, "requests http.request to web-3 >= 10"],
 	],
 	database: [
+		[...site, add("database"), link("web-1", "db-1")],
+		[...visitsSucceed, "delivered to db-1 >= 50"],
+	],
+	raft: [
 		[
-			add("database"),
-			add("database"),
-			add("database"),
+			add("raft"),
+			add("raft"),
+			add("raft"),
 			add("client"),
 			link("crowd", "db-1"),
 			link("crowd", "db-2"),
@@ -87,8 +91,8 @@ const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], ex
 		],
 		[...visitsSucceed, "p50 of visit at @region-1 >= 80ms"],
 	],
-	crowd: [[add("server"), add("database"), link("web-1", "db-1"), addService(1, "crowd")], visitsSucceed],
-	"web-server": [[add("client"), add("database"), addService(1, "web-server"), link("crowd", "db-1")], visitsSucceed],
+	crowd: [[add("server"), add("raft"), link("web-1", "db-1"), addService(1, "crowd")], visitsSucceed],
+	"web-server": [[add("client"), add("raft"), addService(1, "web-server"), link("crowd", "db-1")], visitsSucceed],
 	store: [
 		[add("group"), addService(0, "store")],
 		["holds raft.electionSafety", "dropped == 0"],

@@ -123,7 +123,7 @@ export function checkLab({
 		}
 		report(findings, id);
 	}
-	if (basePlan !== undefined && rawAt(outline?.data, ["freePlay"]) !== undefined)
+	if (basePlan !== undefined && ["freePlay", "card"].some((key) => rawAt(outline?.data, [key]) !== undefined))
 		report(findFreePlayProblems(labText, services), "");
 	// A variant that does not compile may be the one that uses a service.
 	if (outline !== undefined && basePlan !== undefined && variantPlans.length === variants.length) {

@@ -146,10 +146,15 @@ function islandSteps({ graph, nodes, running }: Lab): readonly NextStep[] {
 	);
 	const hub = main.find(({ role }) => role !== "client") ?? main[0];
 	const servers = running("web-server").filter((server) => main.includes(server));
-	const callers = servers.filter(({ template }) => template === servers[0]?.template);
+	const [first] = servers;
+	const isBehindSameBalancer = (server: Vertex): boolean =>
+		running("balancer").some(({ name }) =>
+			[server, first].every((each) => graph.edge(name, each?.name ?? "") !== undefined),
+		);
+	const callers = servers.filter((server) => server.template === first?.template || isBehindSameBalancer(server));
 	const linkIsland = ({ name, role, services }: Vertex, to: Vertex): NextStep => {
 		// The link makes the web servers use such a node.
-		const isDependency = role === backendRole || services.includes("cache");
+		const isDependency = role === backendRole || services.includes("cache") || services.includes("db-server");
 		return link(name, namesOf(isDependency && callers.length > 0 ? callers : [to]));
 	};
 	return hub === undefined ? [] : islands.map(([node]) => linkIsland(node as Vertex, hub));

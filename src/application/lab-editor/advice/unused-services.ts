@@ -10,7 +10,7 @@ import { readGraph } from "../lab-graph.ts";
 import type { Outline } from "../model.ts";
 import { asMap, changeSets, mapsAt, type RawMap } from "../raw-data.ts";
 import { hasParameter } from "../scenario/scenario-line.ts";
-import { findPathNeeds } from "./path-needs.ts";
+import { followRequests, runs } from "./request-flow.ts";
 import { servicePath } from "./service-needs.ts";
 import type { Trap } from "./traps.ts";
 
@@ -55,10 +55,7 @@ function withOpenConditionsMet(declaration: ServiceInfo, entries: readonly RawMa
 function findAddressedNodes({ outline, plan, variantPlans, services }: CompiledLabs): ReadonlySet<string> {
 	const entries = serviceEntries(outline);
 	const declarations = services.map((declaration) => withOpenConditionsMet(declaration, entries));
-	const needs = [plan, ...variantPlans].flatMap(({ nodes }) => findPathNeeds(nodes, declarations));
-	const addressed = new Set<string>();
-	for (const { receivers } of needs) for (const receiver of receivers) addressed.add(receiver);
-	return addressed;
+	return new Set([plan, ...variantPlans].flatMap(({ nodes }) => [...followRequests(nodes, declarations).reached]));
 }
 
 export function findUnusedServices(labs: CompiledLabs): readonly Trap[] {
@@ -74,12 +71,17 @@ export function findUnusedServices(labs: CompiledLabs): readonly Trap[] {
 	if (unused.length === 0) return [];
 	const graph = readGraph(outline.data, plan.parameters);
 	const located = unused.map((instance) => ({ ...instance, path: servicePath(graph, instance.node, instance.index) }));
+	const hasWebServer = plan.nodes.some((node) => runs(node, "web-server"));
+	const adviceFor = (service: string): string =>
+		service === "store" && hasWebServer
+			? "web servers cannot use a Raft database, so replace the service by db-server, and set their database to primary"
+			: "check the settings of the services that should use it, or remove it";
 	return [...Map.groupBy(located, ({ path }) => path.join()).values()].flatMap((group) => {
 		const nodes = listNames(group.map(({ node }) => node));
 		return group.slice(0, 1).map(
 			({ path, service }): Trap => ({
 				path,
-				message: `nothing in this lab sends requests to the service ${service} on ${nodes}; check the settings of the services that should use it, or remove it`,
+				message: `nothing in this lab sends requests to the service ${service} on ${nodes}; ${adviceFor(service)}`,
 				cause: { code: "service-unused" },
 			}),
 		);

@@ -11,13 +11,14 @@ import { addCheck, addParameter, addPart, addScenario, addService } from "./add-
 import { followCheckSentences } from "./check-edits.ts";
 import { followClusters } from "./cluster-members.ts";
 import { Draft } from "./draft.ts";
+import { keepRun } from "./keep-run.ts";
 import { connect, disconnect } from "./link-edits.ts";
 import { moveVertex, removeValue, removeVertex, setCount } from "./node-edits.ts";
 import { addPaths } from "./path-edits.ts";
 import { Refusal, refuseMissing } from "./refusal.ts";
 import { joinRegion, setRegion, setRegionOfEntry } from "./region-edits.ts";
 import { nameKeyOf, renameEntry } from "./rename-edits.ts";
-import { completeSettings, followRemoval, joinClusters } from "./wiring.ts";
+import { adoptNewNeighbours, completeSettings, followRemoval, joinClusters } from "./wiring.ts";
 
 /** Removes a value, and the maps such as `config` or `clock` that it leaves empty. */
 function clear(draft: Draft, path: Path, catalogue: Catalogue): void {
@@ -82,6 +83,8 @@ export function performEdit(draft: Draft, edit: LabEdit, catalogue: Catalogue): 
 			return wired(() => joinRegion(draft, edit.between) ?? connect(draft, edit.between));
 		case "addPaths":
 			return wired(() => addPaths(draft, edit.from, edit.to));
+		case "keepRun":
+			return keepRun(draft, edit, catalogue);
 		case "addParameter":
 			return addParameter(draft, edit);
 		case "addCheck":
@@ -115,9 +118,13 @@ export function performEdit(draft: Draft, edit: LabEdit, catalogue: Catalogue): 
 		case "move":
 			moveVertex(draft, edit);
 			break;
-		case "setRegion":
+		case "setRegion": {
+			const before = draft.graph;
 			setRegion(draft, edit.names, edit.region);
+			// A ready part is a system of its own, also in a shared region.
+			if (new Set(edit.names.map((name) => before.vertex(name)?.path)).size === 1) adoptNewNeighbours(draft, before);
 			break;
+		}
 		case "disconnect":
 			disconnect(draft, edit.between);
 			break;

@@ -4,8 +4,18 @@ import { selectsNode } from "../../../shared/plan/plan-index.ts";
 import { type LabGraph, membersAt, targetsFor, type Vertex } from "../lab-graph.ts";
 import { backendRole } from "../palette/palette.ts";
 import { stringsAt } from "../raw-data.ts";
+import { reachabilityOf } from "../reachability.ts";
 import type { Draft } from "./draft.ts";
 import { toEnd } from "./link-edits.ts";
+
+type Pair = readonly [Vertex, Vertex];
+
+export const isNewlyLinked = (graph: LabGraph, before: LabGraph, [a, b]: Pair): boolean =>
+	graph.edge(a.name, b.name) !== undefined && before.edge(a.name, b.name) === undefined;
+
+/** Also through switches and regions. */
+export const isNewlyReached = (graph: LabGraph, before: LabGraph, [a, b]: Pair): boolean =>
+	reachabilityOf(graph).canReach(a.name, b.name) && !reachabilityOf(before).canReach(a.name, b.name);
 
 /** Of two backends, the one that was in use calls the other, or else the earlier one. */
 function isCalledBy(backend: Vertex, caller: Vertex, before: LabGraph): boolean {
@@ -21,23 +31,32 @@ export function addNewDependencies(draft: Draft, node: Vertex, configPath: Path,
 	const { graph } = draft;
 	const listed = (key: string): readonly string[] =>
 		stringsAt(draft.data, [...configPath, key]).map(({ value }) => value);
-	const setIfMissing = (key: string, value: string): void => {
-		if (draft.get([...configPath, key]) === undefined) draft.set([...configPath, key], value);
-	};
 	const addGroup = (key: string, other: Vertex, known: readonly string[]): void => {
 		if (known.some((target) => selectsNode(graph.resolve(target), other))) return;
 		const group = targetsFor(graph.vertices, membersAt(graph, other.path));
 		draft.set([...configPath, key], toEnd([...listed(key), ...group]));
 	};
+	// The link may be for another service of the node. An echo only answers a monitor.
+	if (node.services.some((service) => service !== "web-server" && service !== "echo")) return;
+	const members = membersAt(graph, node.path);
+	const fronts = graph.vertices.filter(({ role, services }) => role !== backendRole && services.includes("web-server"));
 	for (const other of graph.vertices) {
-		const isNew = graph.edge(node.name, other.name) !== undefined && before.edge(node.name, other.name) === undefined;
-		// The link may be for another service of the node.
-		if (!isNew || node.services.length > 1 || other.template === node.template) continue;
+		if (other.template === node.template) continue;
+		const isLinked = members.some((member) => isNewlyLinked(graph, before, [member, other]));
+		if (!isLinked && !members.some((member) => isNewlyReached(graph, before, [member, other]))) continue;
+		// Backends that share a switch with the web servers serve these, not each other.
+		const isSibling =
+			!isLinked &&
+			node.role === backendRole &&
+			fronts.some(({ name }) => reachabilityOf(graph).canReach(name, other.name));
 		const runs = (service: string): boolean => other.services.includes(service);
-		if (runs("cache") || runs("db-server")) setIfMissing("database", "primary");
+		const hasNoDatabase = (draft.get([...configPath, "database"]) ?? "none") === "none";
+		if ((runs("cache") || runs("db-server")) && hasNoDatabase) draft.set([...configPath, "database"], "primary");
 		if (runs("cache")) addGroup("cache", other, listed("cache"));
-		if (runs("queue")) setIfMissing("queue", other.name);
-		if (isCalledBy(other, node, before)) addGroup("calls", other, [...listed("calls"), ...listed("optionalCalls")]);
+		if (runs("queue") && draft.get([...configPath, "queue"]) === undefined)
+			draft.set([...configPath, "queue"], other.name);
+		if (!isSibling && isCalledBy(other, node, before))
+			addGroup("calls", other, [...listed("calls"), ...listed("optionalCalls")]);
 	}
 }
 
@@ -50,4 +69,9 @@ export function dropRemovedDependencies(draft: Draft, configPath: Path, before: 
 		);
 	for (const key of ["calls", "optionalCalls", "cache", "queue"])
 		if (selects(before, key) && !selects(graph, key)) draft.remove([...configPath, key]);
+	const hasDatabase = ({ vertices }: LabGraph): boolean =>
+		vertices.some(({ services }) => services.includes("db-server"));
+	// A cache needs a database, so the next step then offers a new one.
+	if (hasDatabase(before) && !hasDatabase(graph) && draft.get([...configPath, "cache"]) === undefined)
+		draft.remove([...configPath, "database"]);
 }

@@ -11,11 +11,13 @@ import { type LabGraph, membersAt, reachableNodes, targetsFor, type Vertex } fro
 import type { Catalogue } from "../model.ts";
 import { clientByDatabase } from "../palette/palette.ts";
 import { asMap, asText, mapsAt, type RawMap, stringsAt } from "../raw-data.ts";
+import { reachabilityOf } from "../reachability.ts";
 import { findServiceLinks, isLinkEnd } from "../service-links.ts";
 import { findLowerTiers } from "./balancer-tiers.ts";
-import { addNewDependencies, dropRemovedDependencies } from "./dependency-links.ts";
+import { addNewDependencies, dropRemovedDependencies, isNewlyLinked, isNewlyReached } from "./dependency-links.ts";
 import type { Draft } from "./draft.ts";
 import { connect } from "./link-edits.ts";
+import { provideSpares } from "./spare-servers.ts";
 
 interface Instance {
 	/** The first node of the entry. */
@@ -114,12 +116,18 @@ function listNewServers(draft: Draft, { node, service, configPath }: Instance, b
 	if (wanted === undefined || listed.length === 0) return;
 	const { graph } = draft;
 	const selected = selectedBy(graph, listed, node);
+	// A switch may also lead to backends, and to the servers of another balancer.
+	const isUnclaimed = (server: Vertex): boolean =>
+		server.role === selected[0]?.role &&
+		!graph.vertices.some(
+			(other) => other.services.includes(service) && reachabilityOf(before).canReach(other.name, server.name),
+		);
 	const added = graph.vertices.filter(
 		(server) =>
-			graph.edge(node.name, server.name) !== undefined &&
-			before.edge(node.name, server.name) === undefined &&
 			server.services.some((other) => wanted.includes(other)) &&
-			!selected.includes(server),
+			!selected.includes(server) &&
+			(isNewlyLinked(graph, before, [node, server]) ||
+				(isNewlyReached(graph, before, [node, server]) && isUnclaimed(server))),
 	);
 	if (added.length > 0) draft.set(path, [...listed, ...targetsFor(graph.vertices, added)]);
 }
@@ -179,13 +187,21 @@ export function completeSettings(draft: Draft, before: LabGraph, catalogue: Cata
 		if (instance.service === "ping") monitorNewNeighbours(draft, instance, before);
 		else chooseServer(draft, instance, catalogue);
 		if (instance.service === "balancer") followTiers(draft, instance, before);
+	}
+	adoptNewNeighbours(draft, before);
+	updateGuards(draft, before, catalogue);
+}
+
+/** Makes servers and balancers use the nodes that the edit has brought within their reach. */
+export function adoptNewNeighbours(draft: Draft, before: LabGraph): void {
+	for (const instance of instancesOf(draft)) {
 		if (instance.service === "web-server") {
 			addNewDependencies(draft, instance.node, instance.configPath, before);
 			linkToDatabase(draft, instance, before);
 		}
 		listNewServers(draft, instance, before);
 	}
-	updateGuards(draft, before, catalogue);
+	provideSpares(draft, before);
 }
 
 function updateGuards(draft: Draft, before: LabGraph, catalogue: Catalogue): void {
@@ -199,6 +215,7 @@ export function followRemoval(draft: Draft, before: LabGraph, catalogue: Catalog
 	updateGuards(draft, before, catalogue);
 	for (const { service, configPath } of instancesOf(draft))
 		if (service === "web-server") dropRemovedDependencies(draft, configPath, before);
+	provideSpares(draft, before);
 }
 
 /** By default a balancer uses every node with the role web. Keeps it from using those of a part that was just added. */

@@ -65,8 +65,18 @@ export const paletteParts: readonly PalettePart[] = [
 	},
 	{
 		kind: "database",
+		label: "Database",
+		summary: "Stores the data of the servers that you link to it.",
+		keywords: ["SQL", "PostgreSQL", "MySQL", "key-value store"],
+		role: "database",
+		stem: "db",
+		isNumbered: true,
+		service: "db-server",
+	},
+	{
+		kind: "raft",
 		label: "Raft database",
-		summary: "One Raft server. Several of them form a cluster.",
+		summary: "One Raft server. Several of them form a cluster. Web servers cannot use it.",
 		keywords: ["replica", "key-value store"],
 		role: "database",
 		stem: "db",
@@ -126,7 +136,7 @@ export const paletteParts: readonly PalettePart[] = [
 /** Services that answer web requests. A node can run only one of them. */
 export const webServices: readonly string[] = ["balancer", "web-server", "cart-server"];
 
-/** By the service of a database's servers: its client. Web servers use the first database that the lab has. */
+/** By the service of a database's servers: its client. */
 export const clientByDatabase: ReadonlyMap<string, string> = new Map([
 	["store", "store-load"],
 	["db-server", "db-client"],

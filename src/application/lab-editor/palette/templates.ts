@@ -98,6 +98,11 @@ checks:
     expression: errors of visit == 0
     shows: No visit fails.
 
+# In free play, you can add up to three servers.
+card:
+  spares:
+    - { nodes: web-*, count: 3 }
+
 # A variant is the lab with one change that makes a check fail.
 variants:
   - id: no-retries

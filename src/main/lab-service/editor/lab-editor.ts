@@ -65,6 +65,7 @@ function describeServices(): CallReply<"editor.services">["services"] {
 		name: service.name,
 		settings: service.settings ?? [],
 		needs: service.needs ?? {},
+		freePlay: { config: service.freePlay?.config ?? {} },
 		// Checks name the type in the body of such a message instead.
 		names: service.names.filter((name) => name !== programMessageName),
 		invariants: (service.invariants ?? []).map(({ name }) => name),

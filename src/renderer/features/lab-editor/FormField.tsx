@@ -5,7 +5,11 @@
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { adjustableField, defaultField } from "../../../application/lab-editor/edits/parameter-edits.ts";
 import { isJitter, quantityOf } from "../../../application/lab-editor/forms/field-quantity.ts";
-import { targetOptions } from "../../../application/lab-editor/forms/target-options.ts";
+import {
+	canAnswerSetting,
+	type NodeTest,
+	targetOptions,
+} from "../../../application/lab-editor/forms/target-options.ts";
 import type { Field, Outline } from "../../../application/lab-editor/model.ts";
 import { entryOfPath } from "../../../application/lab-editor/outline.ts";
 import { asList, isRawMap, rawAt, stringsAt } from "../../../application/lab-editor/raw-data.ts";
@@ -26,10 +30,11 @@ const keysAppliedOnLeaving: readonly (string | number | undefined)[] = ["name", 
 function choicesOf(
 	outline: Outline,
 	{ type, path }: Field,
+	canAnswer: NodeTest,
 ): readonly (readonly [value: string, label: string])[] | undefined {
 	if (type.kind === "boolean") return Object.entries(labels.booleans);
 	if (type.kind === "node")
-		return targetOptions(outline, "nodes")
+		return targetOptions(outline, "nodes", canAnswer)
 			.filter((name) => name !== entryOfPath(outline, path)?.label)
 			.map((name) => [name, name]);
 	return type.kind === "choice"
@@ -139,7 +144,8 @@ function Control(props: ControlProps): ReactElement {
 	const editing = useEditing();
 	const { path, type } = field;
 	const value = rawAt(outline.data, path);
-	const choices = choicesOf(outline, field);
+	const canAnswer = canAnswerSetting(outline, path, editing.catalogue);
+	const choices = choicesOf(outline, field, canAnswer);
 	const quantity = quantityOf(field);
 	if (choices !== undefined) return <ChoiceSelect {...props} choices={choices} />;
 	if (quantity !== undefined) {
@@ -163,6 +169,7 @@ function Control(props: ControlProps): ReactElement {
 			<TargetPicker
 				id={id}
 				scope={type.kind}
+				isOffered={canAnswer}
 				except={entryOfPath(outline, path)?.label}
 				targets={stringsAt(outline.data, path).map((target) => target.value)}
 				emptyText={labels.defaultChoice(defaultText(field))}

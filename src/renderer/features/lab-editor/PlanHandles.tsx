@@ -7,7 +7,7 @@ import type { Viewport } from "./plan-graph.ts";
 import { moveEdits, planMove, selectionAfter } from "./plan-moves.ts";
 import type { PlanScene, SceneLink, SceneNode } from "./plan-scene.ts";
 import { errorCountOf, isSelected } from "./state/editing-state.ts";
-import { groupNumbersOf, isMarked } from "./state/plan-picking.ts";
+import { groupNumbersOf, idleReasonOf, isMarked } from "./state/plan-picking.ts";
 
 const labels = strings.editor;
 const moveStepPx = 20;
@@ -106,7 +106,7 @@ export function PlanHandles({
 				const sizePx = ("ends" in part ? linkHandlePx : part.radius * 2.3) * viewport.zoom;
 				const errorCount = errorCountOf(state, part.entry);
 				const groups = groupNumbersOf(marks, part.picked);
-				const problems = errorCount > 0 ? labels.errors(errorCount) : undefined;
+				const problems = errorCount > 0 ? labels.errors(errorCount) : idleReasonOf(editing.idleParts, part.picked);
 				return (
 					<div
 						key={part.id}

@@ -4,12 +4,13 @@ import { type ReactElement, useMemo, useState } from "react";
 import { flushSync } from "react-dom";
 import { findEmptyRegion, findNextSteps, type NextStep } from "../../../application/lab-editor/advice/next-steps.ts";
 import { findOrphan } from "../../../application/lab-editor/advice/orphans.ts";
-import type { Catalogue } from "../../../application/lab-editor/model.ts";
+import type { Catalogue, Outline } from "../../../application/lab-editor/model.ts";
 import { entryOfPath } from "../../../application/lab-editor/outline.ts";
 import { listNames } from "../../../shared/lab/service-calls.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { isError, type PlacedProblem, pathKey } from "./state/editing-state.ts";
+import type { LabEditing } from "./state/lab-editing.ts";
 import { focusTextView } from "./text-view.ts";
 
 const labels = strings.editor;
@@ -43,6 +44,13 @@ function describeStep(step: NextStep, catalogue: Catalogue): { readonly text: st
 	}
 }
 
+function idleReasonAt(editing: LabEditing, outline: Outline, { path }: PlacedProblem): string | undefined {
+	const entry = entryOfPath(outline, path);
+	const idle = editing.idleParts;
+	const members = outline.vertices.filter((vertex) => vertex.entry === entry);
+	return members.map(({ name }) => idle?.ofNode(name)?.text).find((text) => text !== undefined);
+}
+
 /** Errors come first. Warnings exist only for a lab that compiles, so they never compete with unfinished work. */
 function useAdvice(): readonly Advice[] {
 	const editing = useEditing();
@@ -74,6 +82,9 @@ function useAdvice(): readonly Advice[] {
 		if (fix?.kind === "link" && cause?.code === "receiver-unreachable" && cause.node === fix.node)
 			return { tone: "warning", text: labels.noPath(fix.node, listNames(fix.to)), action: take(fix) };
 		if (fix?.kind === "addProvider" && !isError(problem)) return propose(fix);
+		const idle =
+			cause?.code === "service-unused" && outline !== null ? idleReasonAt(editing, outline, problem) : undefined;
+		if (idle !== undefined) return { tone: "warning", text: idle, action: goTo(problem) };
 		const orphan = outline === null || isTextShown ? undefined : findOrphan(outline, editing.catalogue, problem);
 		if (orphan !== undefined) {
 			const { text, button } = labels.orphans[orphan.kind];

@@ -11,7 +11,7 @@ import { useEditing, useEditingState } from "./context.ts";
 import { FormField } from "./FormField.tsx";
 import { PartNote, SizeButtons } from "./PartControls.tsx";
 import { CheckList } from "./settings/CheckList.tsx";
-import { OtherProblems, RemoveButton, useFieldGroups } from "./settings/FormParts.tsx";
+import { IdleNote, OtherProblems, RemoveButton, useFieldGroups } from "./settings/FormParts.tsx";
 import {
 	isError,
 	isWithin,
@@ -95,6 +95,7 @@ function PartForm({ outline, entry, showsAll, setShowsAll }: PartFormProps): Rea
 			<div className="editor-form" ref={form} tabIndex={-1}>
 				<Fields>
 					<OtherProblems path={entry.path} fields={fields} />
+					<IdleNote outline={outline} entry={entry} />
 					{identity.map((field) => (
 						<FormField key={field.key} outline={outline} field={field}>
 							{field.key === "count" && <SizeButtons path={entry.path} />}
@@ -173,7 +174,7 @@ function LabForms({ outline }: { readonly outline: Outline }): ReactElement {
 			<Tabs.Content value={section} className="editor-form" tabIndex={-1}>
 				<Fields>
 					{section === "lab" ? (
-						<EntryFields outline={outline} entry={undefined} />
+						<HeadFields outline={outline} />
 					) : section === "check" ? (
 						<CheckList outline={outline} />
 					) : (
@@ -185,17 +186,38 @@ function LabForms({ outline }: { readonly outline: Outline }): ReactElement {
 	);
 }
 
-function EntryFields({
-	outline,
-	entry,
-}: {
-	readonly outline: Outline;
-	readonly entry: OutlineEntry | undefined;
-}): ReactElement {
+/** A sketch needs only these. */
+const basicHeadKeys: readonly string[] = ["title", "shows", "duration"];
+
+function HeadFields({ outline }: { readonly outline: Outline }): ReactElement {
+	const fields = useFieldGroups(outline, undefined).flatMap((group) => group.fields);
+	const basic = fields.filter(({ key }) => basicHeadKeys.includes(key));
+	const folded = fields.filter((field) => !basic.includes(field));
+	const [showsAll, setShowsAll] = useState(false);
+	const hasFoldedProblem = useEditingState(({ problems }) =>
+		problems.some((problem) => folded.some(({ path }) => isWithin(problem.path, path))),
+	);
+	// Stays unfolded, so that the field does not vanish while it is being corrected.
+	if (hasFoldedProblem && !showsAll) setShowsAll(true);
+	return (
+		<>
+			<div className="editor-group">
+				{[...basic, ...(showsAll ? folded : [])].map((field) => (
+					<FormField key={field.key} outline={outline} field={field} />
+				))}
+			</div>
+			<button type="button" className="button" onClick={() => setShowsAll(!showsAll)}>
+				{showsAll ? labels.showFewer : labels.showAll(fields.length)}
+			</button>
+		</>
+	);
+}
+
+function EntryFields({ outline, entry }: { readonly outline: Outline; readonly entry: OutlineEntry }): ReactElement {
 	const fields = useFieldGroups(outline, entry).flatMap((group) => group.fields);
 	return (
 		<div className="editor-group">
-			{entry !== undefined && <OtherProblems path={entry.path} fields={fields} />}
+			<OtherProblems path={entry.path} fields={fields} />
 			{fields
 				.toSorted((a, b) => Number(b.isRequired ?? false) - Number(a.isRequired ?? false))
 				.map((field) => (
@@ -203,7 +225,7 @@ function EntryFields({
 						key={pathKey(field.path)}
 						outline={outline}
 						field={field}
-						isLabelHidden={entry?.kind === "scenario"}
+						isLabelHidden={entry.kind === "scenario"}
 					/>
 				))}
 		</div>

@@ -1,6 +1,7 @@
 /** Places the parts of a lab's outline with the shared topology layout. Pure. */
 
 import type { Outline, OutlineEdge, OutlineVertex } from "../../../application/lab-editor/model.ts";
+import { latencyLabel } from "../../../application/lab-editor/outline.ts";
 import {
 	type Box,
 	boundingBox,
@@ -162,14 +163,12 @@ function frameOf(region: SceneNode, nodes: readonly SceneNode[], { size, style }
 
 /** @param edges in the order of the layout's links */
 function placeLatencies(layout: TopologyLayout, edges: readonly OutlineEdge[]): PlanScene["latencies"] {
-	const firstOfEntry = new Map(edges.toReversed().map((edge) => [edge.entry, edge]));
-	const lines = edges.map((edge, link) => {
-		const text =
-			firstOfEntry.get(edge.entry) === edge
-				? edge.latency.replace(/^([\d.]+)(?=[a-zµ])/, "$1 ").replace(/ us$/, " µs")
-				: "";
-		return plainLine(layout.routeOf(link), text);
-	});
+	// The nodes of a region can have latencies of their own.
+	const keyOf = ({ entry, latency }: OutlineEdge): string => `${entry.path} ${latency}`;
+	const labelled = new Map(edges.toReversed().map((edge) => [keyOf(edge), edge]));
+	const lines = edges.map((edge, link) =>
+		plainLine(layout.routeOf(link), labelled.get(keyOf(edge)) === edge ? latencyLabel(edge) : ""),
+	);
 	return placeLinkLabels(layout, lines).map(({ box, text }) => ({ ...centreOf(box), text }));
 }
 

@@ -72,6 +72,8 @@ export const editorStrings = {
 		keepScenario: "Save as scenario",
 		noCommands: "No commands yet. Crash a node or cut a link first.",
 		addedToScenario: (lines: number) => `${pluralise(lines, "command")} added to the scenario.`,
+		replacedScenario: (lines: number) =>
+			`The scenario now has only your ${pluralise(lines, "command")}. Undo brings back the old one.`,
 		skipsNotKept: "The faults that you skipped are still in the scenario. Delete them here.",
 
 		selectNodeFirst: "Select a node first, or drag the service onto a node.",
@@ -141,6 +143,7 @@ export const editorStrings = {
 		planKeys: "Arrows: select. Shift and arrows: move. C: connect. Delete: remove.",
 		pickingKeys: "Arrows: go to the next part. Enter: select it. Esc: cancel.",
 		inGroup: (numbers: readonly number[]) => `In group ${numbers.join(" and ")}`,
+		noRequests: "no requests",
 		errors: (count: number) => pluralise(count, "error"),
 		link: (from: string, to: string) => `Link from ${from} to ${to}`,
 		region: (name: string) => `Region ${name}`,

@@ -1,7 +1,7 @@
 /** The controls of settings that consist of several values: a jitter, the ends of a link, and weights. */
 import { Plus, X } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { targetOptions } from "../../../../application/lab-editor/forms/target-options.ts";
+import { canAnswerSetting, targetOptions } from "../../../../application/lab-editor/forms/target-options.ts";
 import type { Field } from "../../../../application/lab-editor/model.ts";
 import { asMap, asText, rawAt, stringsAt } from "../../../../application/lab-editor/raw-data.ts";
 import type { PlainValue } from "../../../../shared/codec.ts";
@@ -96,7 +96,10 @@ export function WeightsInput({ id, field }: { readonly id: string; readonly fiel
 		typed?.outsideEdits === outsideEdits
 			? typed.rows
 			: written.map(([name, weight]): WeightRow => [name, asText(weight)]);
-	const nodes = field.type.kind === "serverWeights" && outline !== null ? targetOptions(outline, "nodes") : undefined;
+	const nodes =
+		field.type.kind === "serverWeights" && outline !== null
+			? targetOptions(outline, "nodes", canAnswerSetting(outline, field.path, editing.catalogue))
+			: undefined;
 	const change = (next: readonly WeightRow[]): void => {
 		setTyped({ rows: next, outsideEdits });
 		const weights = toWeights(next);

@@ -1,6 +1,6 @@
 /** Parts that the forms of the settings pane share. */
 import { Trash2 } from "lucide-react";
-import { type ReactElement, useMemo } from "react";
+import { type ReactElement, type ReactNode, useMemo } from "react";
 import { fieldGroups } from "../../../../application/lab-editor/forms/fields.ts";
 import type { Field, FieldGroup, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
@@ -25,7 +25,8 @@ export function OtherProblems({
 	const problems = useEditingState((state) => state.problems);
 	const others = problems.filter(
 		(problem) =>
-			["error", "warning"].includes(problem.severity) &&
+			// `IdleNote` says it with the reason.
+			problem.cause?.code !== "service-unused" &&
 			isWithin(problem.path, path) &&
 			!fields.some((field) => isWithin(problem.path, field.path)),
 	);
@@ -36,6 +37,17 @@ export function OtherProblems({
 			))}
 		</>
 	);
+}
+
+/** Says why no request reaches the selected node or link, or else the first such part of its entry. */
+export function IdleNote({ outline, entry }: { readonly outline: Outline; readonly entry: OutlineEntry }): ReactNode {
+	const idle = useEditing().idleParts;
+	const { nodes, links } = useEditingState((state) => state.planSelection);
+	const names = nodes ?? outline.vertices.filter((vertex) => vertex.entry === entry).map(({ name }) => name);
+	const ends = links ?? outline.edges.filter((edge) => edge.entry === entry).map(({ between }) => between);
+	const pair = entry.kind === "link" ? ends.find(([a, b]) => idle?.ofLink(a, b)) : undefined;
+	const reason = pair === undefined ? names.map((name) => idle?.ofNode(name)).find(Boolean) : idle?.ofLink(...pair);
+	return reason && <ProblemLine problem={{ severity: "warning", message: reason.text }} />;
 }
 
 export function RemoveButton({ label, onRemove }: { readonly label: string; onRemove(): void }): ReactElement {

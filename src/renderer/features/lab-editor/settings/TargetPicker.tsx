@@ -2,7 +2,11 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Square, SquareCheck } from "lucide-react";
 import type { ReactElement } from "react";
-import { type TargetScope, targetOptions } from "../../../../application/lab-editor/forms/target-options.ts";
+import {
+	type NodeTest,
+	type TargetScope,
+	targetOptions,
+} from "../../../../application/lab-editor/forms/target-options.ts";
 import { candidatesOf } from "../../../../shared/check/check-form.ts";
 import { strings } from "../../../strings.ts";
 import { useEditingState } from "../context.ts";
@@ -14,6 +18,7 @@ interface TargetPickerProps {
 	/** For a picker without a label element. */
 	readonly label?: string;
 	readonly scope: TargetScope;
+	readonly isOffered?: NodeTest;
 	/** A node that is not offered. */
 	readonly except?: string | undefined;
 	/** Offered first. Each excludes all other targets. */
@@ -28,6 +33,7 @@ export function TargetPicker({
 	id,
 	label,
 	scope,
+	isOffered,
 	except,
 	leaders = [],
 	targets,
@@ -35,7 +41,8 @@ export function TargetPicker({
 	onChange,
 }: TargetPickerProps): ReactElement {
 	const outline = useEditingState((state) => state.outline);
-	const offered = outline === null ? [] : targetOptions(outline, scope).filter((target) => target !== except);
+	const offered =
+		outline === null ? [] : targetOptions(outline, scope, isOffered).filter((target) => target !== except);
 	const options = [...leaders, ...targets.filter((target) => !offered.includes(target)), ...offered];
 	const text = targets.length === 0 ? emptyText : targets.map(labels.targetName).join(", ");
 	const toggle = (target: string): void => {
@@ -56,6 +63,11 @@ export function TargetPicker({
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="start" collisionPadding={8}>
+					{options.length === 0 && (
+						<Menu.Item className="menu-item" disabled>
+							{labels.noTargets}
+						</Menu.Item>
+					)}
 					{[...new Set(options)].map((target) => (
 						<Menu.CheckboxItem
 							key={target}

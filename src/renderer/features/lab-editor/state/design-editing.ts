@@ -119,6 +119,11 @@ export class DesignEditing extends LabEditing {
 		if (this.apply(edits)) this.selectNodes(selected);
 	}
 
+	/** Finding the parts that a design needs is the student's task. */
+	override get idleParts(): undefined {
+		return undefined;
+	}
+
 	override noteOn(node: string): string {
 		if (!isGiven(this.task, node)) return "";
 		const { services = [] } = this.state.outline?.vertices.find(({ name }) => name === node)?.entry ?? {};

@@ -3,6 +3,8 @@
  * rendering.
  */
 import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import type { Outline } from "../../../../application/lab-editor/model.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
 import type { RunView } from "../../../state/contract-types.ts";
@@ -10,6 +12,7 @@ import { ignoreEndedRun, reportUnless } from "../../../state/ignore-rejection.ts
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { canAdvance } from "../../run/state/commands/run-commands.ts";
+import type { FreePlay } from "../../start/state/free-play.ts";
 import type { EditorController, EditorHost } from "./editor-controller.ts";
 
 const labels = strings.editor;
@@ -18,9 +21,13 @@ export type ListedDraft = CallReply<"drafts.list">["drafts"][number];
 
 export interface EditorsHost extends EditorHost, Pick<AppHost, "goHome" | "storedRuns"> {
 	readonly state: Pick<AppHost["state"], "labs" | "runs">;
+	readonly freePlay: Pick<FreePlay, "open">;
 	/** @returns undefined if the run did not start; the user has been notified */
 	start(request: CallRequest<"runs.start">): Promise<RunView | undefined>;
 }
+
+const hasScenario = (outline: Outline | null | undefined): boolean =>
+	outline?.entries.some(({ kind }) => kind === "scenario") === true;
 
 export class Editors {
 	readonly store = new Store<{
@@ -94,14 +101,20 @@ export class Editors {
 		this.#replace(null);
 	}
 
-	/** @returns false if no run has started */
+	/**
+	 * Opens free play, unless the lab has a scenario.
+	 * @param options.startPaused for a sweep, which never uses free play
+	 * @returns false if no run has started
+	 */
 	async run({ startPaused = false }: { readonly startPaused?: boolean } = {}): Promise<boolean> {
 		if (this.#isStarting) return false;
 		this.#isStarting = true;
 		try {
 			const request = await this.current?.runRequest();
 			if (request === undefined) return false;
-			const run = await this.#host.start({ ...request, startPaused });
+			const run = await (startPaused || hasScenario(this.current?.editing.state.outline)
+				? this.#host.start({ ...request, startPaused })
+				: this.#host.freePlay.open({ ...request, speed: 1 }));
 			this.#trialSession = run?.session ?? null;
 			return run !== undefined;
 		} finally {
@@ -109,17 +122,18 @@ export class Editors {
 		}
 	}
 
-	/** Adds the commands that the user gave in a run to the scenario of its lab, and shows the editor. */
-	async keepScenario({ id: runId, labId, title, variant }: RunView): Promise<void> {
+	/** Makes the scenario of a run's lab repeat that run, and shows the editor. */
+	async keepScenario({ id: runId, labId, title, variant, virtualUs: reachedUs }: RunView, plan: Plan): Promise<void> {
 		const { client } = this.#host;
 		const replies = await this.#host.attempt(
 			Promise.all([
 				client.call("editor.scenario", { runId }),
 				client.call("editor.read", { origin: { kind: "run", runId } }),
+				client.call("runs.setup", { runId }),
 			]),
 		);
 		if (replies === undefined) return;
-		const [{ lines, hasSkips, files }, { document }] = replies;
+		const [{ lines, hasSkips, files }, { document }, { freePlay, withoutScenario }] = replies;
 		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
 		if (this.current?.editing.document.matches(document.text)) this.show();
 		else {
@@ -128,10 +142,12 @@ export class Editors {
 			if (!(await this.restore({ draft: null, source }))) return;
 		}
 		const editing = this.current?.editing;
-		if (!editing?.apply({ kind: "addScenario", lines, variant: variant === "" ? undefined : variant })) return;
+		const playedScenario = freePlay !== true && withoutScenario !== true;
+		const replaces = !playedScenario && hasScenario(editing?.state.outline);
+		if (!editing?.apply({ kind: "keepRun", plan, lines, hasScenario: playedScenario, reachedUs })) return;
 		if (files !== undefined) this.current?.addFiles(files);
 		editing.showSection(variant === "" ? "scenario" : "variant");
-		this.#host.notify("note", labels.addedToScenario(lines.length));
+		this.#host.notify("note", (replaces ? labels.replacedScenario : labels.addedToScenario)(lines.length));
 		if (hasSkips === true) this.#host.notify("warning", labels.skipsNotKept);
 	}
 

@@ -3,6 +3,7 @@
  * I/O, no rendering.
  */
 import { Transaction } from "@codemirror/state";
+import { findIdleParts, type IdleParts } from "../../../../application/lab-editor/advice/idle-parts.ts";
 import { isUnfinished } from "../../../../application/lab-editor/advice/next-steps.ts";
 import { applyEdit } from "../../../../application/lab-editor/edits/apply-edit.ts";
 import { inlineParameterEdits, removeCheckEdits } from "../../../../application/lab-editor/edits/parameter-edits.ts";
@@ -175,6 +176,12 @@ export class LabEditing {
 	connect(between: readonly [string, string]): void {
 		this.store.set({ linkStart: null });
 		if (between[0] !== between[1]) this.apply({ kind: "connect", between });
+	}
+
+	/** The nodes and links that the editor marks because no request reaches them. */
+	get idleParts(): IdleParts | undefined {
+		const { outline } = this.state;
+		return outline === null ? undefined : findIdleParts(outline, this.#services);
 	}
 
 	/**

@@ -1,4 +1,5 @@
 /** Lets a form ask for nodes and links on the plan, and highlight them there. Pure. */
+import type { IdleParts } from "../../../../application/lab-editor/advice/idle-parts.ts";
 
 export type LinkEnds = readonly [string, string];
 
@@ -40,4 +41,13 @@ export function isMarked({ nodes = [], links = [] }: PlanMarks, part: PickedPart
 /** The one-based numbers of the groups that contain the part's nodes. */
 export function groupNumbersOf({ groups = [] }: PlanMarks, part: PickedPart): readonly number[] {
 	return groups.flatMap((group, index) => (namesOf(part).some((name) => group.includes(name)) ? [index + 1] : []));
+}
+
+/** Why no request reaches the part. A symbol for many nodes or links counts only if that is true of all. */
+export function idleReasonOf(idle: IdleParts | undefined, part: PickedPart): string | undefined {
+	const reasons =
+		part.kind === "link"
+			? part.links.map(([a, b]) => idle?.ofLink(a, b))
+			: part.names.map((name) => idle?.ofNode(name));
+	return reasons.includes(undefined) ? undefined : reasons[0]?.text;
 }

@@ -13,6 +13,7 @@ function targetName(target: string): string {
 
 const controlStrings = {
 	targetName,
+	noTargets: "No node of this lab can answer.",
 	allNodes: "All nodes",
 	anyNode: "Any node",
 	secondEnd: "Second end",

@@ -59,7 +59,10 @@ function thisRunEntries(app: AppController, run: RunController): readonly MenuEn
 	const copySeed = (): void => void app.messages.copy(String(view.seed), { confirmation: strings.run.seedCopied });
 	return [
 		...actionEntry(app, "save", strings.sessionFile.save),
-		...when(canEdit, { label: strings.editor.keepScenario, onSelect: () => void app.editors.keepScenario(view) }),
+		...when(canEdit, {
+			label: strings.editor.keepScenario,
+			onSelect: () => void app.editors.keepScenario(view, run.plan),
+		}),
 		{ label: strings.run.changeSeed, onSelect: () => void offerNextSeed(app, run) },
 		{ label: strings.run.copySeed(view.seed), onSelect: copySeed },
 		...when(canAdvance(view), ...actionEntry(app, "endRun", strings.run.end)),
