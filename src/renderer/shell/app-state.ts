@@ -28,7 +28,7 @@ export type Dialog =
 	| { readonly kind: "palette"; readonly line: string }
 	| { readonly kind: "keys" }
 	| { readonly kind: "export" | "search" }
-	| { readonly kind: "measure"; readonly line?: string }
+	| { readonly kind: "measure"; readonly line?: string | undefined }
 	| { readonly kind: "sweep"; readonly varied?: { readonly name: string; readonly values: string } }
 	| { readonly kind: "oldRuns" }
 	| { readonly kind: "emptyTrash"; readonly sessions: readonly SessionEntry[] }

@@ -84,6 +84,19 @@ test("a session's line is measured with the session's files, in its directory, a
 	expect(early.out).toContain("The line fails.");
 });
 
+test("mapreduce can use every core, and gives the same answer on any number of machines", async () => {
+	const mapper = write("mapper.py", "import sys\nfor line in sys.stdin:\n    print(len(line) % 3)\n");
+	const reducer = write("reducer.py", "import sys\nprint(len(sys.stdin.readlines()))\n");
+	const before = ["save mapper.py", "save reducer.py", "lorem 128KB > book.txt"].flatMap((line) => ["--before", line]);
+	const { out, speedUps } = await measure(
+		...["one-computer", "--machines", "1,4", "--seeds", "1", "--line", "mapreduce mapper.py reducer.py book.txt"],
+		...[...before, "--attach", mapper, "--attach", reducer],
+	);
+	expect(speedUps[1]?.ideal).toBe(4);
+	expect(speedUps[1]?.measured).toSatisfy((speedUp) => speedUp > 1.5 && speedUp <= 4);
+	expect(out).toContain("All runs gave the same answer.");
+});
+
 test("the headline claims no speed-up for one task, and no equal answers for a file that depends on the cores", async () => {
 	const options = ["one-computer", "--machines", "1,4", "--seeds", "2"];
 	expect((await measure(...options, "--line", "primes 200000")).out).toContain("4 machines are about as fast as one.");

@@ -1,7 +1,7 @@
 /** Reads from a session which lines of its Unix shell can be measured, and which lines have made its files. */
 import type { ShellLine } from "../../../application/batch/question.ts";
 import { changeBegun } from "../../../os/files/fact-names.ts";
-import { isLineStart, lineTyped } from "../../../os/shell/fact-names.ts";
+import { hasRunTasks, isLineStart, lineTyped } from "../../../os/shell/fact-names.ts";
 import { savedFileName } from "../../../shared/command/saved-file.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { type FactValue, isMalformedFact } from "../../../shared/fact.ts";
@@ -33,6 +33,14 @@ export interface MeasurableLine {
 	readonly line: string;
 	/** The lines that make the files as they are now, and then enter the line's directory. */
 	readonly earlier: readonly ShellLine[];
+}
+
+const isSave = ({ line }: ShellLine): boolean => savedFileName(line) !== undefined;
+
+/** An earlier version of a file does not matter if only saves have followed it. */
+function dropReplacedSave(lines: ShellLine[], save: string): void {
+	const position = lines.findLastIndex((other) => other.line === save || !isSave(other));
+	if (lines[position]?.line === save) lines.splice(position, 1);
 }
 
 export class ShellHistory {
@@ -108,9 +116,10 @@ export class ShellHistory {
 		for (const { text, latest, ...entry } of this.#repeatable) {
 			if (!entry.changesFiles && !assignmentPattern.test(text)) continue;
 			enter(entry.directory);
-			// Of several versions of a file in a row, only the last one matters.
-			if (savedFileName(text) !== undefined && lines.at(-1)?.line === text) lines.pop();
-			lines.push({ line: text, ...(latest.attachment !== undefined && { attachment: latest.attachment }) });
+			// Without the version that the editor expected, so that earlier saves can be left out.
+			const line = latest.editor === undefined ? text : joinShellWords(["save", `/${latest.editor.path}`]);
+			if (isSave({ line })) dropReplacedSave(lines, line);
+			lines.push({ line, ...(latest.attachment !== undefined && { attachment: latest.attachment }) });
 			if (latest.background !== undefined) lines.push({ line: "wait" });
 			directory = latest.directory ?? directory;
 		}
@@ -126,7 +135,7 @@ export class ShellHistory {
 
 	/** The lines that have run tasks, the latest first. */
 	get lines(): readonly string[] {
-		const ran = this.#repeatable.filter(({ latest }) => latest.state === "done" && latest.pid !== undefined);
+		const ran = this.#repeatable.filter(({ latest }) => hasRunTasks(latest));
 		return [...new Set(ran.map(({ text }) => withoutAmpersand(text)).reverse())].slice(0, offeredLinesMax);
 	}
 }

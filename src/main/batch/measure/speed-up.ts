@@ -4,6 +4,7 @@ import { readBlocksConfig } from "../../../os/files/config.ts";
 import { changeBegun } from "../../../os/files/fact-names.ts";
 import { readWorkerConfig } from "../../../os/jobs/config.ts";
 import { coreUsed, jobRecorded } from "../../../os/jobs/fact-names.ts";
+import { pythonProgram } from "../../../os/jobs/records.ts";
 import { isLineStart, lineTyped } from "../../../os/shell/fact-names.ts";
 import { decode } from "../../../shared/codec.ts";
 import { formatAttachmentClause } from "../../../shared/command/attachment-clause.ts";
@@ -105,8 +106,8 @@ class LineProbe implements Probe<"machines"> {
 		else this.#cores.delete(`${node} ${core.key}`);
 	}
 
-	#onJob({ id, task }: FactValue<typeof jobRecorded>): void {
-		if (task?.home === undefined) return;
+	#onJob({ id, program: name, task }: FactValue<typeof jobRecorded>): void {
+		if (name !== pythonProgram || task?.home === undefined) return;
 		const { program, process } = task.home;
 		if (process === 0) this.#mainJobs.set(program, id);
 		const main = this.#mainJobs.get(program);

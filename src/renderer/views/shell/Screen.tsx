@@ -23,6 +23,8 @@ export interface ScreenOptions {
 	onActiveChange?(isActive: boolean): void;
 	/** The user has clicked the duration of a line. */
 	onExplain?(line: HistoryEntry): void;
+	/** Offers Measure on the lines that have run tasks. */
+	onMeasure?(line: HistoryEntry): void;
 }
 
 export interface ScreenHandle {
@@ -41,7 +43,7 @@ const hasSelectedText = (field: HTMLTextAreaElement | null): boolean =>
 	document.getSelection()?.isCollapsed === false || field?.selectionStart !== field?.selectionEnd;
 
 export function Screen(props: ScreenProps): ReactElement {
-	const { run, input, target, onActiveChange, onExplain } = props;
+	const { run, input, target, onActiveChange, onExplain, onMeasure } = props;
 	const { laptop, status, transcript } = props.terminal;
 	const problem = useStore(input, (state) => state.problem);
 	const note = useStore(input, (state) => state.note);
@@ -113,6 +115,7 @@ export function Screen(props: ScreenProps): ReactElement {
 						laptop={{ node: laptop.node, name: laptop.name }}
 						hasPrompt={target !== null}
 						onExplain={onExplain}
+						onMeasure={onMeasure}
 					/>
 				</div>
 				{isRepeating && <WaitingLines input={input} directory={transcript.directory} />}

@@ -27,6 +27,8 @@ export const terminalStrings = {
 	readsInput: "your turn",
 	queued: "queued",
 	lost: (laptop: string) => `No answer: ${laptop} crashed.`,
+	measure: "Measure",
+	measureTip: "Measure this line on fewer and more machines",
 	explainTip: "Show who did the work",
 	script: (lines: number) => `The lab typed ${pluralise(lines, "command")}`,
 	statuses: {

@@ -46,10 +46,10 @@ export class Measurements {
 	}
 
 	/** Opens the dialog. From the run of a point, it first returns to the measured run, whose report gets the curve. */
-	async show({ session }: RunView): Promise<void> {
+	async show({ session }: RunView, line?: string): Promise<void> {
 		const origin = this.#origins.get(session);
 		if (origin !== undefined) await this.#app.openSession(origin.session, origin.branch);
-		this.#app.openDialog({ kind: "measure" });
+		this.#app.openDialog({ kind: "measure", line });
 	}
 
 	rememberOrigin(point: RunView, origin: RunView): void {

@@ -3,7 +3,8 @@ import { ChevronDown, ChevronUp, SquareTerminal } from "lucide-react";
 import { type ReactElement, useCallback, useEffect } from "react";
 import type { HistoryEntry } from "../../../../os/shell/view/model.ts";
 import { plainWordsOf } from "../../../../shared/text/terminal-words.ts";
-import { useRun } from "../../../parts/context.ts";
+import { withoutNoPythonMark } from "../../../../shared/shell/no-python-mark.ts";
+import { useApp, useRun } from "../../../parts/context.ts";
 import { focusStage, focusWorkplace, isTouchScreen } from "../../../parts/focus.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { useStore } from "../../../state/store.ts";
@@ -81,6 +82,11 @@ function OpenTerminal({ isFolded }: { readonly isFolded: boolean }): ReactElemen
 		},
 		[selection, panels],
 	);
+	const app = useApp();
+	const measure = useCallback(
+		({ line }: HistoryEntry): void => void app.batches.measurements.show(run.state.run, withoutNoPythonMark(line)),
+		[app, run],
+	);
 	return (
 		<div className="side-terminal" hidden={isFolded} data-keeps-focus={isActive ? "" : undefined}>
 			<Terminal
@@ -89,6 +95,7 @@ function OpenTerminal({ isFolded }: { readonly isFolded: boolean }): ReactElemen
 				send={(lines) => run.commands.enter(lines)}
 				onActiveChange={(active) => terminal.setActive(active)}
 				onExplain={explain}
+				onMeasure={measure}
 				hasEditor
 			>
 				<IconButton icon={ChevronDown} label={strings.explore.closeTerminal} hasTooltip onClick={close} />
