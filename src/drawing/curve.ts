@@ -107,7 +107,7 @@ class CurvePainter {
 		for (const point of points) this.#paintMark(point);
 		for (const point of points) this.#paintLabel(point);
 		const end = ideal.at(-1);
-		if (end === undefined || ideal.length < 2) return;
+		if (end === undefined || ideal.length < Math.max(2, this.#curve.xs.length)) return;
 		const place = { x: end.x - 1.5 * this.#fontPx, y: end.y - 0.2 * this.#fontPx };
 		this.#surface.text(idealLabel, { ...place, sizePx: this.#fontPx, fill: soft, anchor: "end" });
 	}

@@ -238,3 +238,21 @@ test("a sweep varies a setting that is no parameter, is found after a restart, a
 	);
 	expect(rows.map((row) => row.status === "finished" && row.events)).toEqual(expected);
 });
+
+test("the run behind a measured point has the digest of its row, and a measurement displaces no sweep", async () => {
+	const runId = await openRun("one-computer", { freePlay: true });
+	await finish(() => client.call("sweeps.start", { runId, spec: { ...baseSpec, seeds: 1 } }));
+	const [offer] = (await client.call("measurements.offer", { runId })).questions;
+	if (offer?.question.kind !== "machines") throw new Error("the first question is about machines");
+	const question = { ...offer.question, counts: [1, 2], line: "primes 200000 -j 4" };
+	const batch = await finish(() => client.call("measurements.start", { runId, question, seeds: 2 }));
+	expect(await client.call("measurements.read", { batch })).toMatchObject({ done: 4, total: 4 });
+	const [saved = ""] = readdirSync(join(lab.folder, ".batches")).filter((name) => name.startsWith("measurement"));
+	const { rows } = JSON.parse(readFileSync(join(lab.folder, ".batches", saved), "utf8")).state;
+	const ended = nextPush(client, "run", ({ run }) => run.id !== runId && run.kind !== "live");
+	const { run } = await client.call("measurements.open", { batch, count: 2, speed: "max" });
+	await ended;
+	await restart();
+	expect(savedDigest(run.session)).toBe(rows[2].digest);
+	expect((await readSweep(await openRun("one-computer"))).rows).toHaveLength(1);
+});

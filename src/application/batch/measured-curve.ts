@@ -38,6 +38,7 @@ type Verdict = Pick<Curve, "headline" | "detail">;
 const noticeableRatio = 1.05;
 const highAvailability = 0.99;
 const lineCharsMax = 120;
+const reasonCharsMax = 300;
 
 function columnsOf<Kind extends QuestionKind>(
 	{ kind, counts }: { readonly kind: Kind; readonly counts: readonly number[] },
@@ -124,13 +125,15 @@ function speedUpFindings(columns: readonly Column<"machines">[]): Findings {
 	const answers = isSame ? "All runs gave the same answer." : "The runs did not all give the same answer.";
 	const [coresEach, ...otherCores] = new Set(answered.map(({ count, of }) => of("cores").max / count));
 	const hasEqualCores = coresEach !== undefined && otherCores.length === 0 && Number.isInteger(coresEach);
+	const isReserved = answered.some(({ of }) => of("cores for tasks").min < of("cores").max);
+	const reserve = isReserved ? ["The ideal leaves out the core of the main process."] : [];
 	const failure = {
 		headline: `The line fails${first === undefined ? "" : ` with ${counted(failed?.count ?? 0, "machine")}`}.`,
 		detail: "It ended with an error, or did not end. A cross marks such runs.",
 	};
 	return {
 		...(failed === undefined && first !== undefined && last !== undefined ? speedUpVerdict(first, last) : failure),
-		method: ["No faults.", ...(first === undefined ? [] : [answers]), spreadText(columns)].join(" "),
+		method: ["No faults.", ...(first === undefined ? [] : [answers]), ...reserve, spreadText(columns)].join(" "),
 		xTitle: hasEqualCores ? `Machines, with ${pluralise(coresEach, "core")} each` : "Machines",
 		yTitle: `Speed-up over ${counted(first?.count ?? 1, "machine")}`,
 		unit: "times",
@@ -235,9 +238,11 @@ function findingsOf(asked: Question, summary: SweepSummary): Findings {
 export function measuredCurve(asked: Question, summary: SweepSummary): Curve | null {
 	if (summary.runs === 0) return null;
 	const line = asked.kind === "machines" ? `“${oneLine(asked.line, lineCharsMax)}”` : "";
+	const [reason] = [...summary.firstRuns.values()].flatMap(({ row }) => (row.status === "finished" ? [] : row.reason));
 	return {
 		question: questionTexts[asked.kind].replace("this line", () => line),
 		...findingsOf(asked, summary),
+		...(reason !== undefined && { headline: "Some runs did not finish.", detail: oneLine(reason, reasonCharsMax) }),
 		xs: asked.counts,
 		arguments: questionArguments(asked),
 	};

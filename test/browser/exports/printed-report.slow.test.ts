@@ -1,7 +1,9 @@
 /** The report's first page, as Chromium prints it. */
+import { readFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
+import type { Curve } from "../../../src/shared/view/curve.ts";
 import { openBrowser } from "../../support/browser/browser.ts";
 import { record, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -28,11 +30,14 @@ const usualNote =
 const smallestPointsScript = `Math.min(...[...document.querySelectorAll("article text")].map(
 	(text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a * 72 / 96))`;
 
-async function print(run: readonly string[], { notes = [usualNote], flags = [] as string[] } = {}) {
+async function print(
+	run: readonly string[],
+	{ notes = [usualNote], flags = [] as string[], curve = undefined as Curve | undefined } = {},
+) {
 	const path = folder.file(`run-${++runCount}.quorate`);
 	await record(path, run);
 	const writer = SessionWriter.open(path);
-	for (const text of notes) writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 0, text });
+	for (const text of notes) writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 0, text, curve });
 	writer.close();
 	await page.setContent((await runCli(["export", path, "--format", "html", ...flags])).out);
 	const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
@@ -109,4 +114,18 @@ test("neither the commands nor the cause name the node of a hidden fault", async
 		expect(words).toContain("hidden fault");
 		expect(words).not.toContain("server-1");
 	}
+});
+
+test("a note's curve is printed on the first page, and one that is out of range leaves the note's text", async () => {
+	const run = ["front-door", "--until", "2s"];
+	const curve = JSON.parse(readFileSync("test/fixtures/curve-0.9.0.json", "utf8")) as Curve;
+	const { pageCount, headings, text } = await print(run, { curve });
+	expect(pageCount).toBe(1);
+	expect(headings).toContain("My measurements");
+	for (const part of [curve.headline, curve.yTitle, "13% fail", `My conclusion: ${usualNote}`, "--rate 200"])
+		expect(text).toContain(part);
+	expect(await page.evaluate(smallestPointsScript)).toBeGreaterThanOrEqual(7);
+	const forged = await print(run, { curve: { ...curve, xs: [1e300] } });
+	expect(forged.headings).not.toContain("My measurements");
+	expect(forged.text).toContain(usualNote);
 });

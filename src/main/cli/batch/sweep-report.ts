@@ -140,9 +140,5 @@ export function curveLines(question: Question, summary: SweepSummary): readonly 
 			.join("  ")
 			.trimEnd(),
 	);
-	const problems = (["overLimit", "error"] as const).flatMap((result) => {
-		const row = summary.firstRuns.get(result)?.row;
-		return row === undefined || row.status === "finished" ? [] : [`A run did not finish. ${row.reason}`];
-	});
-	return [curve.question, "", ...table, "", curve.headline, curve.detail, curve.method, ...problems].map(printable);
+	return [curve.question, "", ...table, "", curve.headline, curve.detail, curve.method].map(printable);
 }

@@ -74,13 +74,15 @@ function Questions({ offer, line }: { readonly offer: Offer; readonly line: stri
 	useEffect(() => void measurements.drafts.set(session, draft), [measurements, session, draft]);
 	useEffect(() => {
 		const asked = { runId: run.id, offer: chosen, form: { counts, value } };
-		if (pauseMs.current === 0) return measurements.start(asked);
 		const timer = setTimeout(() => measurements.start(asked), pauseMs.current);
-		return () => clearTimeout(timer);
+		return () => {
+			clearTimeout(timer);
+			measurements.hide();
+		};
 	}, [measurements, run, chosen, counts, value]);
 	// The dialog opened before its content was loaded.
 	const listRef = useRef<HTMLDivElement>(null);
-	useEffect(() => listRef.current?.querySelector<HTMLElement>("[aria-pressed=true]")?.focus(), []);
+	useEffect(() => listRef.current?.querySelector<HTMLElement>("input, select")?.focus(), []);
 	return (
 		<div className="batch">
 			<div className="measure-questions scroll" ref={listRef}>

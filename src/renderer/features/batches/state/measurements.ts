@@ -58,9 +58,14 @@ export class Measurements {
 
 	/** Stops the measurement before it. A question that was asked before continues, or has its results at once. */
 	start(asked: Asked): void {
-		this.store.set({ shown: null, problem: "" });
-		this.#starts.abort();
+		this.hide();
 		this.#starts.request(asked);
+	}
+
+	/** For results that no longer answer the dialog's question. Their job goes on. */
+	hide(): void {
+		this.#starts.abort();
+		this.store.set({ shown: null, problem: "" });
 	}
 
 	async stop(): Promise<void> {

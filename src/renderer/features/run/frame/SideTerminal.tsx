@@ -3,7 +3,6 @@ import { ChevronDown, ChevronUp, SquareTerminal } from "lucide-react";
 import { type ReactElement, useCallback, useEffect } from "react";
 import type { HistoryEntry } from "../../../../os/shell/view/model.ts";
 import { plainWordsOf } from "../../../../shared/text/terminal-words.ts";
-import { withoutNoPythonMark } from "../../../../shared/shell/no-python-mark.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { focusStage, focusWorkplace, isTouchScreen } from "../../../parts/focus.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
@@ -84,7 +83,7 @@ function OpenTerminal({ isFolded }: { readonly isFolded: boolean }): ReactElemen
 	);
 	const app = useApp();
 	const measure = useCallback(
-		({ line }: HistoryEntry): void => void app.batches.measurements.show(run.state.run, withoutNoPythonMark(line)),
+		({ line }: HistoryEntry): void => void app.batches.measurements.show(run.state.run, line),
 		[app, run],
 	);
 	return (
