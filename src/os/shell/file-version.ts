@@ -1,9 +1,8 @@
-/** Names the contents of a file, so that the editor and the shell can tell whether it has changed. Pure. */
-import { contentSum } from "../common/content.ts";
-
-export const missingVersion = "none";
+/** The version of a file's bytes, as the editor computes it from their text. Pure. */
+import { missingVersion, versionOfText } from "../../shared/shell/file-version.ts";
+import { textOfBytes } from "../common/byte-text.ts";
 
 /** @param content null if the file does not exist */
 export function versionOf(content: Uint8Array | null): string {
-	return content === null ? missingVersion : contentSum(content).toString(16).padStart(8, "0");
+	return content === null ? missingVersion : versionOfText(textOfBytes(content));
 }

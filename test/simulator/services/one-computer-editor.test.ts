@@ -64,11 +64,11 @@ test("the editor follows every change of an opened file", () => {
 });
 
 test("the editor's save replaces only the version that it names, also after the laptop's restart", () => {
-	const computer = withFiles({ "'./-my file'": "first\n" });
+	const computer = withFiles({ "'./-my file'": "\ufefffirst 🔥\r\n" });
 	const save = (base: string, text: string) => computer.run(replaceLine("-my file", encodeFile(base).version), text);
-	expect(save("first\n", "second\n").editor?.outcome).toBe("saved");
+	expect(save("\ufefffirst 🔥\r\n", "second\n").editor?.outcome).toBe("saved");
 	// As after an I/O error that left the outcome in doubt.
-	expect(save("first\n", "second\n").editor?.outcome).toBe("saved");
+	expect(save("\ufefffirst 🔥\r\n", "second\n").editor?.outcome).toBe("saved");
 	computer.command("crash laptop");
 	computer.command("restart laptop");
 	computer.wait(1);

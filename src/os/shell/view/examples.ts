@@ -1,7 +1,7 @@
 /** The programs with which a student can begin on the one computer. Pure. */
 
 export interface Example {
-	readonly title: string;
+	readonly id: "pool" | "wordCount";
 	/** The editor shows the first. */
 	readonly files: readonly { readonly path: string; readonly text: string }[];
 	/** Lines that create its input. */
@@ -43,14 +43,14 @@ for word, group in groupby(pairs, key=lambda pair: pair[0]):
 `;
 
 export const poolExample: Example = {
-	title: "Example: a pool",
+	id: "pool",
 	files: [{ path: "primes.py", text: pool }],
 	preparation: [],
 	runLine: "python primes.py",
 };
 
 export const wordCountExample: Example = {
-	title: "Example: word count",
+	id: "wordCount",
 	files: [
 		{ path: "mapper.py", text: mapper },
 		{ path: "reducer.py", text: reducer },

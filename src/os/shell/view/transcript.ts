@@ -1,7 +1,7 @@
 /** What a laptop's terminal shows: its lines in the order of their typing, with the lab's script folded. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { withoutVersion } from "../../../shared/shell/replaced-version.ts";
+import { withoutVersion } from "../../../shared/shell/file-version.ts";
 import { screenText } from "../../../shared/text/screen-text.ts";
 import { instancesOf } from "../../../shared/view/plan-nodes.ts";
 import { readNames } from "../../../shared/view/values.ts";

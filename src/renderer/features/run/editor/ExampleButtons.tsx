@@ -47,13 +47,13 @@ export function ExampleButtons(): readonly ReactElement[] {
 	if (firstLaptop === undefined || !hasPython) return [];
 	return examples.map((example) => (
 		<button
-			key={example.title}
+			key={example.id}
 			type="button"
 			className="button"
 			title={labels.exampleTip(example.files.map(({ path }) => path))}
 			onClick={() => void openExample(run, run.terminal.input.get().laptop ?? firstLaptop, example)}
 		>
-			{example.title}
+			{labels.examples[example.id]}
 		</button>
 	));
 }

@@ -52,7 +52,7 @@ function Editor({ file }: FileProps): ReactElement {
 					<kbd>{formatShortcut("Ctrl S")}</kbd> {labels.saveKey}
 				</span>
 				<span>
-					<kbd>Esc</kbd> {labels.escapeKey}
+					<kbd>{formatShortcut("Esc")}</kbd> {labels.escapeKey}
 				</span>
 			</p>
 		</section>

@@ -17,7 +17,7 @@ import { shownUs } from "../state/run-state.ts";
 
 export const canSave = (state: OpenFileState): boolean => isUnsent(state) || isMissing(state.pending ?? state.base);
 
-export const laptopNameOf = ({ plan }: RunController, { laptop }: OpenFile): string => plan.nodes[laptop]?.name ?? "";
+const laptopNameOf = ({ plan }: RunController, { laptop }: OpenFile): string => plan.nodes[laptop]?.name ?? "";
 
 /** @param replaced the version that the file must still have; by default, the one from which the user began */
 export async function saveFile(run: RunController, file: OpenFile, replaced?: string): Promise<void> {

@@ -4,7 +4,7 @@ import { palettes } from "../../../../drawing/palette.ts";
 import type { Surface } from "../../../../drawing/surface.ts";
 import { splitGraphemes } from "../../../../drawing/text/fit.ts";
 import { hasFailed, outputOf, rootDirectory, type TerminalLine } from "../../../../os/shell/view/transcript.ts";
-import { withoutVersion } from "../../../../shared/shell/replaced-version.ts";
+import { withoutVersion } from "../../../../shared/shell/file-version.ts";
 import { typedExcerpt } from "../../../../shared/text/screen-text.ts";
 import { formatLineDuration, formatRunningTime } from "../../../../shared/time-text.ts";
 import { terminalStrings as labels } from "../../../views/shell/strings.ts";

@@ -18,6 +18,7 @@ export const fileEditorStrings = {
 	closing: (path: string) => `${path} has changes that are not saved.`,
 	discard: "Discard changes",
 	keepEditing: "Keep editing",
+	examples: { pool: "Example: a pool", wordCount: "Example: word count" },
 	exampleTip: (paths: readonly string[]) => `Opens ${paths.join(" and ")} in the editor`,
 	exampleNote: "Press Enter here to run the example.",
 } as const;
