@@ -201,6 +201,7 @@ const workflows = [
 	"test/browser/progress/shared-computer.slow.test.ts",
 	"test/browser/progress/window.slow.test.ts",
 	"test/browser/window/graph-drawing.slow.test.ts",
+	"test/browser/window/terminal-editor.slow.test.ts",
 	"test/browser/window/terminal-files.slow.test.ts",
 	"test/browser/window/terminal-pasting.slow.test.ts",
 	"test/browser/window/terminal.slow.test.ts",
