@@ -219,6 +219,14 @@ describe("faults", () => {
 		expect(computer.facts.count(mapOutputsLost)).toBe(0);
 	});
 
+	test("lost and duplicated messages change nothing", () => {
+		const computer = prepare();
+		for (const place of ["laptop", "rack-a", "rack-b", "rack-c"])
+			for (const fault of ["lossRatio 0.03", "duplicateRatio 0.2"]) computer.command(`set link ${place} hall ${fault}`);
+		for (let round = 0; round < 3; round++) expect(sortedLines(computer.type(count))).toEqual(counted);
+		expect(computer.problems).toEqual([]);
+	});
+
 	test("reducers that occupy every core let lost mappers run", () => {
 		const computer = prepare({
 			"mapper.py": noisy.replace("30", "500"),
