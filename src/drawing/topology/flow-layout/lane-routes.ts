@@ -50,7 +50,7 @@ const turns = [
 	[0.7, 1],
 	[0, 0.3],
 ] as const;
-const lead = { ratio: 0.75, ratioMax: 0.45, fanSizeMin: 3 };
+const lead = { ratio: 0.75, ratioMax: 0.45, fanSizeMin: 3, queuedFanSizeMin: 7 };
 const arcBendRatio = 0.22;
 const stubPx = 20;
 const clearancePx = 7;
@@ -60,8 +60,9 @@ export const nodesOf = (end: End): readonly number[] => (isFrame(end) ? end.node
 const bodyOf = (end: End): Box => (isFrame(end) ? end.box : end.body);
 const boxPort = (box: Box): Port => ({ box, isInside: (point) => contains(box, point) });
 
-const overhangOf = (end: End, port: Box): number =>
-	isFrame(end) || end.queue === port
+/** A queue leaves so little width that only a long fan, which has room of its own, can turn later. */
+const overhangOf = (end: End, port: Box, partnerCount: number): number =>
+	isFrame(end) || partnerCount < (end.queue ? lead.queuedFanSizeMin : lead.fanSizeMin) || end.queue === port
 		? 0
 		: Math.max(0, Math.min(end.label.right - end.body.right, end.body.left - end.label.left));
 
@@ -204,7 +205,7 @@ export function routeLine(board: RoutingBoard, from: End, to: End): readonly Poi
 	const firstAxis = isInOneFrame ? "x" : board.axis;
 	const junctionOf = (end: End, { box }: Port): Junction => ({
 		box,
-		overhangPx: (board.partners.get(end)?.size ?? 0) >= lead.fanSizeMin ? overhangOf(end, box) : 0,
+		overhangPx: overhangOf(end, box, board.partners.get(end)?.size ?? 0),
 		partners: [...(board.partners.get(end) ?? [])].map((partner) => centreOf(bodyOf(partner))),
 	});
 	const [source, target] = [junctionOf(from, ports[0]), junctionOf(to, ports[1])];
