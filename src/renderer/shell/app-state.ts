@@ -29,7 +29,7 @@ export type Dialog =
 	| { readonly kind: "keys" }
 	| { readonly kind: "export" | "search" }
 	| { readonly kind: "measure"; readonly line?: string | undefined }
-	| { readonly kind: "sweep"; readonly varied?: { readonly name: string; readonly values: string } }
+	| { readonly kind: "sweep"; readonly varied?: { readonly name: string; readonly counts: readonly number[] } }
 	| { readonly kind: "oldRuns" }
 	| { readonly kind: "emptyTrash"; readonly sessions: readonly SessionEntry[] }
 	| { readonly kind: "makeAssignment" | "platformSetup" }

@@ -72,7 +72,8 @@ test("a sweep of a lab without parameters says how many servers keep the load un
 	await driver.button("Next failed run").click();
 	await driver.button("Open run").click();
 	await page.locator(".check.bad", { hasText: "less than 80%" }).waitFor();
-	await driver.button("Back to the plot").click();
+	await driver.chooseMenuItem("Menu", "Measure…");
+	await driver.button(/^Your own question/).click();
 	await answer.getByText(`Number of web nodes: ${enough?.count} is the lowest`).waitFor();
 });
 

@@ -52,7 +52,7 @@ test("a program is measured in its latest version, a point opens its run, and th
 
 	await driver.button(/^Open the run with 2/).click();
 	await terminal.answer("slept for 5").waitFor();
-	await driver.button("Back to the plot").click();
+	await driver.chooseMenuItem("Menu", "Measure…");
 	await waitUntilMeasured();
 	await driver.button("Add to the report").click();
 	await driver.button("In the report").waitFor();
@@ -94,6 +94,7 @@ test("a lab lists only the questions that fit it, and a measurement can be stopp
 		readFileSync(await fixture.lab.saveFile(() => driver.chooseMenuItem("Save", item)), "utf8");
 	expect((await save("Save the runs as CSV")).trimEnd().split("\r\n")).toHaveLength(7);
 	expect(await save("Save the plot as SVG")).toContain("Mean time that a visitor waits (ms)");
+	// The lab's own parameter begins at 3.
 	await driver.button(/^Your own question/).click();
-	await dialog.getByText(/--set "servers=2, ?4"/).waitFor();
+	await dialog.getByText(/--set "?servers=4/).waitFor();
 }, 400_000);

@@ -69,6 +69,10 @@ function Questions({ offer, line }: { readonly offer: Offer; readonly line: stri
 		pauseMs.current = 0;
 		setDraft({ ...draft, kind: other });
 	};
+	const askOwn = (): void => {
+		const tested = measurements.store.get().shown?.curve?.xs ?? chosen.question.counts;
+		app.openDialog({ kind: "sweep", varied: { name: kind, counts: tested } });
+	};
 	const { counts, value } = form;
 	const start = (): void => measurements.start({ runId: run.id, offer: chosen, form });
 	useEffect(() => void measurements.drafts.set(session, draft), [measurements, session, draft]);
@@ -95,10 +99,7 @@ function Questions({ offer, line }: { readonly offer: Offer; readonly line: stri
 					</div>
 				))}
 				<div className="measure-question">
-					<button
-						type="button"
-						onClick={() => app.openDialog({ kind: "sweep", varied: { name: kind, values: counts } })}
-					>
+					<button type="button" onClick={askOwn}>
 						{labels.own}
 						<small className="soft">{labels.ownHint}</small>
 					</button>

@@ -22,7 +22,7 @@ import { type BatchLab, useBatchLab, useDraftForm } from "./use-batch-lab.ts";
 const labels = strings.sweep;
 
 /** A parameter to vary at first, if the lab has it. */
-type Varied = SweepSpec["settings"][number] | undefined;
+type Varied = { readonly name: string; readonly counts: readonly number[] } | undefined;
 
 export function SweepDialog({ varied }: { readonly varied: Varied }): ReactElement {
 	const app = useApp();
@@ -68,8 +68,10 @@ function GivenCommands({
 }
 
 function withVaried({ setup, description }: BatchLab, varied: Varied): BatchLab["setup"] {
-	const isParameter = varied !== undefined && description.parameters.some(({ name }) => name === varied.name);
-	return isParameter ? { ...setup, parameters: { ...setup.parameters, [varied.name]: varied.values } } : setup;
+	const parameter = description.parameters.find(({ name }) => name === varied?.name);
+	if (varied === undefined || parameter?.type !== "integer") return setup;
+	const values = varied.counts.filter((count) => count >= parameter.min && count <= parameter.max).join(",");
+	return values === "" ? setup : { ...setup, parameters: { ...setup.parameters, [varied.name]: values } };
 }
 
 function Sweep({

@@ -40,7 +40,7 @@ export const batchStrings = {
 		plotLabel: ({ xTitle, yTitle, points }: Curve) =>
 			`${yTitle}. ${xTitle}: ${points.map(({ x, label }) => `${x}: ${label}`).join("; ")}`,
 		openPoint: (count: number, label: string) => `Open the run with ${count}: ${label}`,
-		opened: "This is the run of that point.",
+		opened: "This is the run of that point. “Measure” in the menu takes you back to the plot.",
 		showTable: "Show as table",
 		showPlot: "Show as plot",
 		conclusion: "Your conclusion, for the report",
