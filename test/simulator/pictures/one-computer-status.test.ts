@@ -48,6 +48,17 @@ test("tasks wait for a core while there are too few, also those of a rack that h
 	);
 });
 
+test("a task that ended just before its machine crashed does not stand still", () => {
+	const main = `open("rain.csv").read(); print(len(m.Pool(48).map(time.sleep, [5+i%24/4 for i in range(48)])))`;
+	const lines = [
+		"echo 'import time, multiprocessing as m' > rain.py",
+		`echo 'if __name__ == "__main__": ${main}' >> rain.py`,
+		"lorem 192KB > rain.csv",
+	];
+	const faults: Faults = [[3, askLine(lines.join("; "))], typed(7, "clear"), typed(8, "python rain.py")];
+	expect(sentencesOf(26, [...faults, [17, "crash @rack-b"]]).at(-1)).toContain("Its 8 tasks continue");
+});
+
 test("a process continues on another machine", () => {
 	expect(sentencesOf(14, [typed(3, "primes 1000000 &"), [6, "crash a1"]]).slice(-2)).toEqual([
 		"Status: a1 is down. Its process stands still, and the user has seen no error.",
