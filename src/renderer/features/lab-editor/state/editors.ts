@@ -4,7 +4,6 @@
  */
 import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { Outline } from "../../../../application/lab-editor/model.ts";
-import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
 import type { RunView } from "../../../state/contract-types.ts";
@@ -123,17 +122,18 @@ export class Editors {
 	}
 
 	/** Makes the scenario of a run's lab repeat that run, and shows the editor. */
-	async keepScenario({ id: runId, labId, title, variant, virtualUs: reachedUs }: RunView, plan: Plan): Promise<void> {
+	async keepScenario({ id: runId, labId, title, variant, virtualUs: reachedUs }: RunView): Promise<void> {
 		const { client } = this.#host;
 		const replies = await this.#host.attempt(
 			Promise.all([
 				client.call("editor.scenario", { runId }),
 				client.call("editor.read", { origin: { kind: "run", runId } }),
 				client.call("runs.setup", { runId }),
+				client.call("runs.describe", { runId }),
 			]),
 		);
 		if (replies === undefined) return;
-		const [{ lines, hasSkips, files }, { document }, { freePlay, withoutScenario }] = replies;
+		const [{ lines, hasSkips, files }, { document }, { freePlay, withoutScenario }, { plan }] = replies;
 		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
 		if (this.current?.editing.document.matches(document.text)) this.show();
 		else {

@@ -61,7 +61,7 @@ function thisRunEntries(app: AppController, run: RunController): readonly MenuEn
 		...actionEntry(app, "save", strings.sessionFile.save),
 		...when(canEdit, {
 			label: strings.editor.keepScenario,
-			onSelect: () => void app.editors.keepScenario(view, run.plan),
+			onSelect: () => void app.editors.keepScenario(view),
 		}),
 		{ label: strings.run.changeSeed, onSelect: () => void offerNextSeed(app, run) },
 		{ label: strings.run.copySeed(view.seed), onSelect: copySeed },
