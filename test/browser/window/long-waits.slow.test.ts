@@ -7,12 +7,10 @@ const { driver, openRun } = setUpWindow();
 
 test("a line typed in the past appears at once, and returns to the prompt if its branch is cancelled", async () => {
 	const { page } = driver;
-	await openRun({ lab: "one-computer", freePlay: true, time: "1s" });
-	// The trailing run stays before this command, so the branch repeats everything.
-	await driver.command("crash a1");
-	await driver.runUntil("400s");
-	await page.getByRole("slider", { name: "Time in the run" }).fill("390000000");
-	await driver.clockAt("06:30.000").waitFor();
+	await openRun({ lab: "one-computer", freePlay: true, time: "590s" });
+	// The trailing run is past this time, so the branch repeats everything.
+	await page.getByRole("slider", { name: "Time in the run" }).fill("530000000");
+	await driver.clockAt("08:50.000").waitFor();
 	const prompt = page.locator(".terminal-field textarea");
 	await prompt.fill("echo hello");
 	await prompt.press("Enter");
