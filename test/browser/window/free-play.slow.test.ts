@@ -35,12 +35,12 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 	expect(Number(await page.getByRole("slider", { name: "Time in the run" }).getAttribute("max"))).toBeLessThan(600e6);
 	await driver.command("crash clients-*");
 	await expect.poll(() => driver.button("Write a value").getAttribute("aria-disabled"), eventually).toBe("true");
-	await page.getByText(/^When there is a new leader/).waitFor();
+	await page.getByText(/down\. When you have repaired that/).waitFor();
 	await driver.button("Dismiss the suggestion").click();
-	await page.getByText(/^When there is a new leader/).waitFor({ state: "detached" });
+	await page.getByText(/down\. When you have repaired that/).waitFor({ state: "detached" });
 	await driver.chooseMenuItem("Menu", "About this lab");
 	await driver.button("Show the suggestion").click();
-	await page.getByText(/^When there is a new leader/).waitFor();
+	await page.getByText(/down\. When you have repaired that/).waitFor();
 	await driver.button("Write a value").press("Enter");
 	await page.getByText(/“Write a value” needs clients-.* to be running\./).waitFor();
 });

@@ -64,9 +64,9 @@ test("several key presses are one command, and Undo takes back the value and the
 	await openRun({ lab: "front-door", freePlay: true, parameters, time: "1ms" });
 	await click(0);
 	await sliderOf("Visitors").focus();
-	for (const key of ["End", "ArrowLeft", "ArrowLeft", "Enter"]) await driver.page.keyboard.press(key);
+	for (const key of ["ArrowRight", "ArrowRight", "End", "Enter"]) await driver.page.keyboard.press(key);
 	await suggestion(/Add a server/).waitFor();
-	await expectValue("Visitors", /^260 /);
+	await expectValue("Visitors", /^300 /);
 	await driver.button("Undo").click();
 	await suggestion(/Click the crowd/).waitFor();
 	await expectValue("Visitors", /^100 /);
