@@ -4,7 +4,6 @@ import type { Kernel } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { readUs, recordAtWord, recordLengthWord } from "../../shared/events/event-record.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
 import type { ClusterState } from "../../shared/story/storyteller.ts";
 import type { ServiceTables } from "../context.ts";
 import type { HeadlessRun, RunSequence } from "../run/headless-run.ts";
@@ -26,8 +25,7 @@ class MemoryLog implements EventObserver {
 	onEvent(words: Int32Array, start: number): void {
 		const length = words[start + recordLengthWord] as number;
 		if (this.#wordCount + length > this.#words.length) {
-			const bytes = 2 * (this.#wordCount + length) * Int32Array.BYTES_PER_ELEMENT;
-			const grown = new Int32Array(new ArrayBuffer(bytes));
+			const grown = new Int32Array(2 * (this.#wordCount + length));
 			grown.set(this.#words);
 			this.#words = grown;
 		}
@@ -56,9 +54,20 @@ function questionIn({ health }: RunReading, question: StoryQuestion, untilUs: nu
 	return period && { ...question, subject: { ...subject, fromUs: period.fromUs } };
 }
 
-function stateOf(kernel: Kernel, { nodes }: Plan): ClusterState {
-	const entries = nodes.map(({ name }, node) => [name, structuredClone(kernel.inspect(node))] as const);
-	return new Map(entries.filter(([, services]) => services !== null)) as ClusterState;
+/** From a run of its own, because services may return objects that change when the run continues. */
+function* stateAt(run: Run, atUs: number): RunSequence<ClusterState | null> {
+	let state: ClusterState | null = null;
+	const drive = (kernel: Kernel): Pick<Kernel, "advance"> => ({
+		advance(limit) {
+			const reason = kernel.advance({ ...limit, untilUs: Math.min(atUs + 1, run.untilUs) });
+			if (reason !== "until") return reason;
+			const entries = run.plan.nodes.map(({ name }, node) => [name, kernel.inspect(node)] as const);
+			state = new Map(entries.filter(([, services]) => services !== null)) as ClusterState;
+			return reason;
+		},
+	});
+	yield { ...run, observers: [], drive };
+	return state;
 }
 
 /** @returns null if the run has no such story, or too many events */
@@ -75,16 +84,6 @@ export function* reasonCodeIn(services: ServiceTables, run: Run, asked: StoryQue
 
 	const telling = tellStory(question, { reading, source: (range) => log.events(range), untilUs });
 	let step = telling.next();
-	// One rerun gives the nodes' state at each time that the story asks for, until it asks for an earlier one.
-	const inspect = (kernel: Kernel): Pick<Kernel, "advance"> => ({
-		advance(limit) {
-			if (step.done === true) return "until";
-			const afterUs = Math.min(step.value + 1, untilUs);
-			if (afterUs < kernel.nowUs) return "until";
-			if (kernel.advance({ ...limit, untilUs: afterUs }) === "until") step = telling.next(stateOf(kernel, plan));
-			return "stopped";
-		},
-	});
-	while (step.done !== true) if ((yield { ...run, observers: [], drive: inspect }) === null) return null;
+	while (step.done !== true) step = telling.next(yield* stateAt(run, step.value));
 	return step.value?.reasons[0]?.code ?? null;
 }
