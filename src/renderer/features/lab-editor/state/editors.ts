@@ -4,6 +4,7 @@
  */
 import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { Outline } from "../../../../application/lab-editor/model.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
 import type { RunView } from "../../../state/contract-types.ts";
@@ -133,7 +134,9 @@ export class Editors {
 			]),
 		);
 		if (replies === undefined) return;
-		const [{ lines, hasSkips, files }, { document }, { freePlay, withoutScenario }, { plan }] = replies;
+		const [{ lines, hasSkips, files }, { document }, { freePlay, withoutScenario }, described] = replies;
+		// The schema types the plan's tuples as arrays; the contract has already validated it.
+		const plan = described.plan as unknown as Plan;
 		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
 		if (this.current?.editing.document.matches(document.text)) this.show();
 		else {
