@@ -28,7 +28,7 @@ const usualNote =
 	"I expected errors, but every client got an answer. Only the failed check showed that something was wrong, and the story showed why.";
 
 const smallestPointsScript = `Math.min(...[...document.querySelectorAll("article text")].map(
-	(text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a * 72 / 96))`;
+	(text) => parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getScreenCTM().a, text.getScreenCTM().b) * 72 / 96))`;
 
 async function print(
 	run: readonly string[],
