@@ -1,7 +1,7 @@
 /** One-line, length-bounded previews of plain data, for display only. Pure. */
 import { decode, type PlainValue } from "../codec.ts";
-import { withoutNoPythonMark } from "../shell/no-python-mark.ts";
 import { withoutVersion } from "../shell/file-version.ts";
+import { withoutNoPythonMark } from "../shell/no-python-mark.ts";
 
 interface Style {
 	readonly depthMax: number;

@@ -144,9 +144,7 @@ export function randomRackScene(plan: Plan, choices: Choices): TopologyScene {
 	const cut = { state: "cut", forward: "cut", backward: "cut", text: "cut" } as const;
 	return {
 		...scene,
-		nodes: scene.nodes.map((look) =>
-			choices.oneIn(5) ? { ...look, state: choices.pick(nodeStates) } : look,
-		),
+		nodes: scene.nodes.map((look) => (choices.oneIn(5) ? { ...look, state: choices.pick(nodeStates) } : look)),
 		links: scene.links.map((look) => (choices.oneIn(15) ? cut : look)),
 		computer: randomContent(plan, choices),
 	};

@@ -1,9 +1,9 @@
 /** Follows the manual's page "Your first hour on the one computer". */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { decodeFile } from "../../../src/os/shell/view/editor-files.ts";
 import { type Example, examples, poolExample, wordCountExample } from "../../../src/os/shell/view/examples.ts";
 import { findOrigin } from "../../../src/os/shell/view/traceback.ts";
+import { decodeFile } from "../../../src/renderer/features/run/editor/editor-files.ts";
 import { fileEditorStrings } from "../../../src/renderer/features/run/strings/file-editor.ts";
 import { OneComputer } from "../../support/services/one-computer.ts";
 import { downloadBytes } from "../../support/services/own-programs.ts";

@@ -2,8 +2,8 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { editorText, editorVersion } from "../../../src/os/shell/fact-names.ts";
 import { ClusterSystem } from "../../../src/os/shell/unix/cluster-system.ts";
-import { decodeFile, encodeFile } from "../../../src/os/shell/view/editor-files.ts";
 import { replaceLine } from "../../../src/os/shell/view/unix-lines.ts";
+import { decodeFile, encodeFile } from "../../../src/renderer/features/run/editor/editor-files.ts";
 import type { OneComputer } from "../../support/services/one-computer.ts";
 import { withFiles } from "../../support/services/own-programs.ts";
 

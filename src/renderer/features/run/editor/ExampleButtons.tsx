@@ -1,6 +1,5 @@
 /** The buttons under Try this that save an example program on the one computer, and open it in the editor. */
 import type { ReactElement } from "react";
-import { encodeFile } from "../../../../os/shell/view/editor-files.ts";
 import { type Example, examples } from "../../../../os/shell/view/examples.ts";
 import { unixLaptopsOf } from "../../../../os/shell/view/model.ts";
 import { askLine } from "../../../../shared/command/command-grammar.ts";
@@ -11,6 +10,7 @@ import { attachContent } from "../../../views/shell/attach-files.ts";
 import { unfoldTerminal } from "../frame/use-prompt-focus.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
+import { encodeFile } from "./editor-files.ts";
 
 const labels = strings.fileEditor;
 

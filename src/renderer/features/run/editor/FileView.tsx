@@ -1,7 +1,6 @@
 /** The tab with the editor of one file on the one computer. */
 import { type ReactElement, useEffect, useRef } from "react";
 import { routeTaken } from "../../../../os/shell/fact-names.ts";
-import { isMissing } from "../../../../os/shell/view/editor-files.ts";
 import { selectFacts } from "../../../../shared/view/members.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { isFocusLost } from "../../../parts/focus.ts";
@@ -14,6 +13,7 @@ import { NoticeRow } from "../../workbench/NoticeRow.tsx";
 import { TabRowMenu } from "../actions/TabRowMenu.tsx";
 import { unfoldTerminal } from "../frame/use-prompt-focus.ts";
 import { isModified, type OpenFile, type OpenFileState } from "../state/editor/open-file.ts";
+import { isMissing } from "./editor-files.ts";
 import { mountFileView } from "./file-code-view.ts";
 import { canSave, saveFile } from "./save-file.ts";
 

@@ -1,7 +1,6 @@
 /** Connects the open files to the run and to their drafts, also while their tabs are not selected. Renders nothing. */
 import { type ReactElement, useEffect } from "react";
 import { editorText, editorVersion } from "../../../../os/shell/fact-names.ts";
-import { decodeFile } from "../../../../os/shell/view/editor-files.ts";
 import type { Laptop } from "../../../../os/shell/view/model.ts";
 import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../../../../shared/view/members.ts";
@@ -13,6 +12,7 @@ import { useLaptops, useLaptopTerminal } from "../../../views/shell/use-transcri
 import { isModified, type OpenFile, type PendingSave } from "../state/editor/open-file.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { tabOfFile } from "../state/run-state.ts";
+import { decodeFile } from "./editor-files.ts";
 import { findSaveOutcome } from "./save-file.ts";
 
 const versionFacts = [editorVersion];

@@ -1,5 +1,5 @@
 /** Saves the editor's text with one command, and reads that command's answer. No rendering. */
-import { encodeFile, isMissing } from "../../../../os/shell/view/editor-files.ts";
+
 import { outputOf, type TerminalLine } from "../../../../os/shell/view/transcript.ts";
 import { replaceLine } from "../../../../os/shell/view/unix-lines.ts";
 import { askLine } from "../../../../shared/command/command-grammar.ts";
@@ -14,6 +14,7 @@ import {
 } from "../state/editor/open-file.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
+import { encodeFile, isMissing } from "./editor-files.ts";
 
 export const canSave = (state: OpenFileState): boolean => isUnsent(state) || isMissing(state.pending ?? state.base);
 

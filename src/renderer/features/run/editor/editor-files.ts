@@ -1,5 +1,5 @@
-/** Converts between a file's bytes and the editor's text. A byte order mark stays. Pure. */
-import { missingVersion, versionOfText } from "../../../shared/shell/file-version.ts";
+/** Converts between a file's bytes and the editor's text. A byte order mark stays. No rendering. */
+import { missingVersion, versionOfText } from "../../../../shared/shell/file-version.ts";
 
 export function encodeFile(text: string): { readonly content: Uint8Array; readonly version: string } {
 	return { content: new TextEncoder().encode(text), version: versionOfText(text.toWellFormed()) };
