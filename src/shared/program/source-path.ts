@@ -7,7 +7,7 @@
 export const programLimits = { files: 64, chars: 500_000, wasmChars: 16_000_000, pathChars: 200 } as const;
 
 /** For all attachments of a lab, and of a run with all its branches. */
-export const attachmentLimits = { files: 200, bytes: 32_000 * 1_024 } as const;
+export const attachmentLimits = { files: 1_000, bytes: 32_000 * 1_024 } as const;
 
 /** For one WebAssembly module, before compression. */
 export const wasmBytesMax = 32 * 1024 * 1024;
