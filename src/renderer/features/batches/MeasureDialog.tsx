@@ -71,6 +71,7 @@ function Questions({ offer, line }: { readonly offer: Offer; readonly line: stri
 	};
 	const askOwn = (): void => {
 		const tested = measurements.store.get().shown?.curve?.xs ?? chosen.question.counts;
+		void measurements.makeRoomForSweep();
 		app.openDialog({ kind: "sweep", varied: { name: kind, counts: tested } });
 	};
 	const { counts, value } = form;

@@ -33,7 +33,13 @@ export class Measurements {
 	/** By session. */
 	readonly drafts = new Map<string, MeasureDraft>();
 	readonly #app: AppHost;
-	readonly #starts = new LatestRequest<Asked>({ run: (asked, signal) => this.#start(asked, signal) });
+	readonly #starts = new LatestRequest<Asked>({
+		run: (asked, signal) => {
+			this.#starting = this.#start(asked, signal);
+			return this.#starting;
+		},
+	});
+	#starting: Promise<void> = Promise.resolve();
 	readonly #reads = new LatestRequest({ run: () => this.#read() });
 	/** The latest one that this window has started. */
 	#latest: Measurement | null = null;
@@ -66,6 +72,13 @@ export class Measurements {
 	hide(): void {
 		this.#starts.abort();
 		this.store.set({ shown: null, problem: "" });
+	}
+
+	/** Also stops one that is being started, because only one batch can run at a time. */
+	async makeRoomForSweep(): Promise<void> {
+		this.hide();
+		await this.#starting;
+		await this.stop();
 	}
 
 	async stop(): Promise<void> {
