@@ -16,9 +16,11 @@ import {
 	lineTyped,
 	mapOutputsLost,
 	mapReduceAdvanced,
+	poolAdvanced,
 	processAdvanced,
 	resultObserved,
 	routeTaken,
+	sourceLoaded,
 } from "./fact-names.ts";
 import { autoTimer } from "./script.ts";
 import { retryTimer } from "./unix/cluster-files.ts";
@@ -48,8 +50,10 @@ export const shellDecisions: DecisionNarrator = {
 		lineTyped,
 		mapOutputsLost,
 		mapReduceAdvanced,
+		poolAdvanced,
 		processAdvanced,
 		resultObserved,
 		routeTaken,
+		sourceLoaded,
 	],
 };
