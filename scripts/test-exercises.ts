@@ -10,7 +10,7 @@ import { engineContext } from "../src/main/run/engine-context.ts";
 import { serviceTables } from "../src/os/registry.ts";
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
-import { testSpec } from "../src/application/batch/test-spec.ts";
+import { testSpec } from "../src/shared/batch/test-spec.ts";
 import { type Level, levelSpec } from "../src/application/lesson/level.ts";
 import { testInline } from "../src/engine/program-test/inline-test.ts";
 import { executeInline } from "../src/engine/run/headless-run.ts";

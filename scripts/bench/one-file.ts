@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { describeLabs } from "../../src/main/catalog/lab-catalog.ts";
 import { connectToPage } from "../../test/browser/one-file/page-client.ts";
 import { openBrowser } from "../../test/support/browser/browser.ts";

@@ -3,8 +3,8 @@
  * their latency.
  */
 import { type MessagePort, parentPort } from "node:worker_threads";
-import type { CallName, CallReply, CallRequest } from "../../src/application/contract/calls.ts";
-import { LabClient } from "../../src/application/contract/client.ts";
+import type { CallName, CallReply, CallRequest } from "../../src/contract/calls.ts";
+import { LabClient } from "../../src/contract/client.ts";
 
 export interface WindowTask {
 	readonly port: MessagePort;

@@ -1,6 +1,6 @@
 /** The kinds of events, with the layout of their records. */
 import { isDeepStrictEqual } from "node:util";
-import { type SessionDetail, sessionDetails, storedKinds } from "../../src/application/session/session.ts";
+import { type SessionDetail, sessionDetails, storedKinds } from "../../src/shared/session/session.ts";
 import { joinWithAnd } from "../../src/shared/command/wording.ts";
 import { layoutOf } from "../../src/shared/events/event-record.ts";
 import {

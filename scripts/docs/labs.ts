@@ -1,6 +1,6 @@
 /** The keys of a lab file, and the list of built-in labs. */
 import { parse } from "yaml";
-import { type SchemaKey, schemaKeysAt } from "../../src/application/lab-editor/forms/schema-fields.ts";
+import { type SchemaKey, schemaKeysAt } from "../../src/lab-editor/forms/schema-fields.ts";
 import { describeLabs, readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { groupByTopic } from "../../src/shared/lab/topics.ts";
 import { code, table } from "./markdown.ts";

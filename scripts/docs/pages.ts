@@ -5,7 +5,7 @@
  */
 import { globSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
-import { exportFormatInfo } from "../../src/application/session/export-formats.ts";
+import { exportFormatInfo } from "../../src/shared/session/export-formats.ts";
 import { commandSections, commandTable, exitCodeTable } from "./commands.ts";
 import { eventSections } from "./events.ts";
 import { faultKindTable, faultTable } from "./faults.ts";

@@ -4,7 +4,7 @@
  * count, so the table is the same on every computer. docs/development/sandbox.md derives the limits from it.
  */
 import { resolve } from "node:path";
-import { testVerdict } from "../../src/application/batch/test-verdict.ts";
+import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { SandboxScript } from "../../src/core/sandbox/sandbox-api.ts";
 import { installSandboxEngine, type OpenSandbox, type SandboxOptions } from "../../src/core/sandbox/sandbox-engine.ts";

@@ -4,7 +4,7 @@
  * every computer. docs/development/sandbox.md derives the limits from them.
  */
 import { basename } from "node:path";
-import { testVerdict } from "../../src/application/batch/test-verdict.ts";
+import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { installModuleEngine, type ModuleEngine } from "../../src/core/sandbox/sandbox-engine.ts";
 import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { testInTurn } from "../../src/main/maelstrom/test-run.ts";

@@ -4,8 +4,8 @@
  */
 
 import { contextBridge, type IpcRendererEvent, ipcRenderer, webUtils } from "electron";
-import { channels } from "../application/contract/ipc-channels.ts";
-import { labFrameBytesMax, windowFrameBytesMax } from "../application/contract/limits.ts";
+import { channels } from "../contract/ipc-channels.ts";
+import { labFrameBytesMax, windowFrameBytesMax } from "../contract/limits.ts";
 
 contextBridge.exposeInMainWorld("quorate", {
 	host: "electron",

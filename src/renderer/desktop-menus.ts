@@ -1,6 +1,6 @@
 /** Tells the desktop application which menu items work on this screen, and performs the selected ones. */
-import type { PageState } from "../application/contract/desktop-calls.ts";
-import { type MenuActionId, menuActions } from "../application/contract/window-actions.ts";
+import type { PageState } from "../contract/desktop-calls.ts";
+import { type MenuActionId, menuActions } from "../contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
 import { isWindowActionAvailable, runWindowAction } from "./features/run/actions/window-actions.ts";
 import { isTextField } from "./keys.ts";

@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
-import { listKeys, windowActions } from "../application/contract/window-actions.ts";
+import { listKeys, windowActions } from "../contract/window-actions.ts";
 import { Projection } from "../shared/projection/projection.ts";
 
 const idleNode = { services: [] };

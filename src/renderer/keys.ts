@@ -2,7 +2,7 @@
  * Dispatches keyboard shortcuts to window actions. Shortcuts match the typed character; those without Ctrl are ignored
  * in text fields, and so are Undo and Redo. Cmd counts as Ctrl.
  */
-import { type WindowActionId, windowActions } from "../application/contract/window-actions.ts";
+import { type WindowActionId, windowActions } from "../contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
 import { isWindowActionAvailable, runWindowAction } from "./features/run/actions/window-actions.ts";
 import { pageDirections, pageStepOf } from "./parts/page-keys.ts";

@@ -3,8 +3,8 @@
  * handled.
  */
 import { describe, expect, test } from "vitest";
-import { callNames } from "../../src/application/contract/calls.ts";
-import { pushes } from "../../src/application/contract/pushes.ts";
+import { callNames } from "../../src/contract/calls.ts";
+import { pushes } from "../../src/contract/pushes.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
 const readLayerSource = (layer: string): string =>

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { menuEntries, windowActions } from "../../src/application/contract/window-actions.ts";
-import { fieldGroups } from "../../src/application/lab-editor/forms/fields.ts";
-import { readOutline } from "../../src/application/lab-editor/outline.ts";
-import { paletteEntries } from "../../src/application/lab-editor/palette/palette-entries.ts";
-import { labTemplates } from "../../src/application/lab-editor/palette/templates.ts";
+import { menuEntries, windowActions } from "../../src/contract/window-actions.ts";
+import { fieldGroups } from "../../src/lab-editor/forms/fields.ts";
+import { readOutline } from "../../src/lab-editor/outline.ts";
+import { paletteEntries } from "../../src/lab-editor/palette/palette-entries.ts";
+import { labTemplates } from "../../src/lab-editor/palette/templates.ts";
 import { languageNames } from "../../src/application/lesson/exercise.ts";
 import {
 	groupActions,

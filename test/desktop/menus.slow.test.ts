@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { menuActions } from "../../src/application/contract/window-actions.ts";
+import { menuActions } from "../../src/contract/window-actions.ts";
 import { resetWindow } from "../browser/e2e/suite-window-fixture.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";

@@ -4,9 +4,9 @@ import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { contractVersion } from "../../src/application/contract/calls.ts";
-import { writeFrame } from "../../src/application/contract/frames.ts";
-import { windowFrameBytesMax } from "../../src/application/contract/limits.ts";
+import { contractVersion } from "../../src/contract/calls.ts";
+import { writeFrame } from "../../src/contract/frames.ts";
+import { windowFrameBytesMax } from "../../src/contract/limits.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp, ElectronApi } from "../support/desktop/desktop-app.ts";
 

@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { SweepSpec } from "../../src/application/batch/sweep-spec.ts";
-import type { CallRequest } from "../../src/application/contract/calls.ts";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { SweepSpec } from "../../src/shared/batch/sweep-spec.ts";
+import type { CallRequest } from "../../src/contract/calls.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { quorate } from "../support/hosts/cli-process.ts";

@@ -1,8 +1,8 @@
 /** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { contractVersion } from "../../src/application/contract/calls.ts";
-import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
-import { windowFrameBytesMax } from "../../src/application/contract/limits.ts";
+import { contractVersion } from "../../src/contract/calls.ts";
+import { type LabFrame, readLabFrame, writeFrame } from "../../src/contract/frames.ts";
+import { windowFrameBytesMax } from "../../src/contract/limits.ts";
 import { Connection } from "../../src/main/lab-service/connection/connection.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
 import { serialiseError } from "../../src/shared/errors.ts";

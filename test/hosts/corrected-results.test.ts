@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { parse } from "csv-parse/sync";
 import { describe, expect, test } from "vitest";
 import { readKey } from "../../src/application/assignment/assignment.ts";
-import { labSearchSpec } from "../../src/application/batch/test-spec.ts";
+import { labSearchSpec } from "../../src/shared/batch/test-spec.ts";
 import { programBlocksOf, starterCode } from "../../src/application/lesson/exercise.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { lacksCorrection } from "../../src/engine/services/corrections.ts";

@@ -1,8 +1,8 @@
 /** Labs and drafts of host processes that compete, are killed, or cannot write. */
 import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
-import { type LabDocument, newLabDocument } from "../../src/application/contract/editor-calls.ts";
+import type { LabClient } from "../../src/contract/client.ts";
+import { type LabDocument, newLabDocument } from "../../src/contract/editor-calls.ts";
 import { killHosts, startHost } from "../support/hosts/web-host-process.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 

@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 

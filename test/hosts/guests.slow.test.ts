@@ -1,7 +1,7 @@
 /** The web host gives other computers no answers. The address 127.0.0.3 plays the other computer. */
 import { expect, onTestFinished } from "vitest";
-import { LabClient } from "../../src/application/contract/client.ts";
-import type { OpenedFile } from "../../src/application/contract/opened-file.ts";
+import { LabClient } from "../../src/contract/client.ts";
+import type { OpenedFile } from "../../src/contract/opened-file.ts";
 import { MarkingFolder } from "../../src/main/marking/marking-folder.ts";
 import { openWebLab, type WebLab, type WebLabOptions } from "../../src/main/server/web-lab.ts";
 import { connectWithCookie } from "../support/hosts/web-host-process.ts";

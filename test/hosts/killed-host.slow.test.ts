@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { CallReply } from "../../src/application/contract/calls.ts";
+import type { CallReply } from "../../src/contract/calls.ts";
 import { firstSeeds } from "../support/depth.ts";
 import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
 import { killHosts, startHost } from "../support/hosts/web-host-process.ts";

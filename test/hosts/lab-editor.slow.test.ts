@@ -2,8 +2,8 @@
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
-import { type LabDocument, type LabOrigin, newLabDocument } from "../../src/application/contract/editor-calls.ts";
+import type { LabClient } from "../../src/contract/client.ts";
+import { type LabDocument, type LabOrigin, newLabDocument } from "../../src/contract/editor-calls.ts";
 import { labIds, labsFolder, readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { nextPush, startRequest, type TestLab } from "../support/hosts/lab-window.ts";
 import { type RunView, readAllEvents, runToEnd } from "../support/hosts/run-to-end.ts";
 import { shareLab } from "../support/hosts/shared-lab.ts";

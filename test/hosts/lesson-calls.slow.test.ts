@@ -1,6 +1,6 @@
 /** The lab service's `log.chart` call, which supplies the data for lesson charts. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { readAllEvents, runToEnd } from "../support/hosts/run-to-end.ts";
 

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from "node:path";
 import { unzipSync } from "fflate/browser";
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { lessonsFolder } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { ScriptedDialogs } from "../support/hosts/scripted-dialogs.ts";

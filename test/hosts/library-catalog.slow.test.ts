@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { labIds, readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { lessonIds } from "../../src/main/lesson-catalog/lesson-catalog.ts";

@@ -1,8 +1,8 @@
 /** A copy of a live session is a valid session that holds a prefix of the run. */
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
-import { uploadPartBytesMax } from "../../src/application/contract/file-calls.ts";
+import type { LabClient } from "../../src/contract/client.ts";
+import { uploadPartBytesMax } from "../../src/contract/file-calls.ts";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { recordLengthWord } from "../../src/shared/events/event-record.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";

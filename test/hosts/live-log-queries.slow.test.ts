@@ -1,9 +1,9 @@
 /** A query on a live run sees every event that had happened when the query was sent. */
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { CallRequest } from "../../src/application/contract/calls.ts";
-import type { LabClient } from "../../src/application/contract/client.ts";
-import { readEventPage } from "../../src/application/contract/event-page.ts";
+import type { CallRequest } from "../../src/contract/calls.ts";
+import type { LabClient } from "../../src/contract/client.ts";
+import { readEventPage } from "../../src/contract/event-page.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 

@@ -1,8 +1,8 @@
 /** Log queries against an in-process lab service. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
-import { readEventPage } from "../../src/application/contract/event-page.ts";
-import type { Push } from "../../src/application/contract/pushes.ts";
+import type { LabClient } from "../../src/contract/client.ts";
+import { readEventPage } from "../../src/contract/event-page.ts";
+import type { Push } from "../../src/contract/pushes.ts";
 import { decodeOrNull } from "../../src/shared/events/preview.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { readAllEvents, runToEnd } from "../support/hosts/run-to-end.ts";

@@ -1,7 +1,7 @@
 /** Undo, Cancel and the search for a cause in a session that is too long to be repeated at once. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
-import type { RunView } from "../../src/application/contract/views.ts";
+import type { LabClient } from "../../src/contract/client.ts";
+import type { RunView } from "../../src/contract/views.ts";
 import { explainRun } from "../../src/main/batch/why/explain-session.ts";
 import { briefly, saveRun } from "../simulator/why/explain-inline.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";

@@ -3,8 +3,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { CallRequest } from "../../src/application/contract/calls.ts";
-import { labTemplates } from "../../src/application/lab-editor/palette/templates.ts";
+import type { CallRequest } from "../../src/contract/calls.ts";
+import { labTemplates } from "../../src/lab-editor/palette/templates.ts";
 import { programBlocksOf } from "../../src/application/lesson/exercise.ts";
 import { checkExercises } from "../../src/engine/program-test/program-tests.ts";
 import { readLesson } from "../../src/main/lesson-catalog/lesson-catalog.ts";

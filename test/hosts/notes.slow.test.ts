@@ -1,7 +1,7 @@
 /** Notes on a live run are written to the session file at once. */
 
 import { expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { readRevision } from "../../src/main/session-store/revision.ts";
 import { nextPush, startRequest, type TestLab } from "../support/hosts/lab-window.ts";

@@ -4,7 +4,7 @@
  */
 import { copyFileSync, readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { CliProcess } from "../support/hosts/cli-process.ts";
 import { runCli } from "../support/hosts/command-line.ts";

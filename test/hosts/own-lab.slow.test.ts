@@ -1,7 +1,7 @@
 /** A session of a custom lab keeps using that lab, even if a built-in lab has the same id. */
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { readLab } from "../../src/main/catalog/lab-catalog.ts";

@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { WebSocket as NodeSocket } from "ws";
-import { LabClient, type Reachability } from "../../src/application/contract/client.ts";
-import { heartbeatIntervalMs } from "../../src/application/contract/resumable-stream.ts";
+import { LabClient, type Reachability } from "../../src/contract/client.ts";
+import { heartbeatIntervalMs } from "../../src/contract/resumable-stream.ts";
 import { silentBeatsMax } from "../../src/main/server/page-link.ts";
 import { openWebLab, type WebLab } from "../../src/main/server/web-lab.ts";
 import { SocketTransport } from "../../src/renderer/connection/socket-transport.ts";

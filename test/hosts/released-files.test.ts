@@ -8,7 +8,7 @@ import { strFromU8, unzipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import { readAssignment, readKey } from "../../src/application/assignment/assignment.ts";
 import { isFinalResult } from "../../src/application/assignment/marked-hand-in.ts";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { readCourse } from "../../src/application/course/course.ts";
 import { listCorrectableQuestions } from "../../src/application/marking/correctable-questions.ts";
 import { correctKey } from "../../src/application/marking/key-correction.ts";

@@ -1,7 +1,7 @@
 /** Edge cases of renaming a session: names that differ only in case, and timing. */
 import { existsSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { ReaderClient } from "../../src/main/log-queries/reader-client.ts";
 import { startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 

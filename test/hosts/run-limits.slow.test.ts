@@ -1,7 +1,7 @@
 /** Limits on the number of runs, eviction of idle runs, and responses to rejected commands. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
-import { readEventPage } from "../../src/application/contract/event-page.ts";
+import type { LabClient } from "../../src/contract/client.ts";
+import { readEventPage } from "../../src/contract/event-page.ts";
 import { liveRunsMax, runsMax } from "../../src/main/lab-service/runs/run-limit.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 

@@ -1,7 +1,7 @@
 /** Running until a leader is elected. */
 
 import { expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { roleResolver } from "../../src/os/profiles.ts";
 import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
 import { shareLab } from "../support/hosts/shared-lab.ts";

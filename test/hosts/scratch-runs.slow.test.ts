@@ -2,8 +2,8 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { CallRequest } from "../../src/application/contract/calls.ts";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { CallRequest } from "../../src/contract/calls.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import type { RunView } from "../../src/main/lab-service/runs/run-entry.ts";
 import { liveRunsMax } from "../../src/main/lab-service/runs/run-limit.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";

@@ -2,7 +2,7 @@
 import { copyFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 const names = ["Ida's run", "Ida & Max", "Lab #3 100%", "प्रयोग", "Übung 1".normalize("NFD"), "🙂", " a. ", ".", "[x]~"];

@@ -1,7 +1,7 @@
 /** Finding yesterday's session: the search of the library, and the times in its list. */
 import { utimesSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import type { DesktopHost } from "../../src/main/lab-service/transfers/host-capabilities.ts";
 import { startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { TempFolder } from "../support/temp-folder.ts";

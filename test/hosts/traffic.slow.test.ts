@@ -1,6 +1,6 @@
 /** Flows and backlogs through the lab service: live, rewound and from a saved session. */
 import { expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import type { Traffic } from "../../src/shared/events/traffic.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { countTraffic, listRequests, watchGivingUp } from "../simulator/pictures/traffic-truth.ts";

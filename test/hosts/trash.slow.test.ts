@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { killHosts, startHost } from "../support/hosts/web-host-process.ts";

@@ -1,6 +1,6 @@
 /** Whatever a user types in the terminal reaches the shell unchanged. */
 import { expect, onTestFinished, test } from "vitest";
-import { readEventPage } from "../../src/application/contract/event-page.ts";
+import { readEventPage } from "../../src/contract/event-page.ts";
 import { askLine, parseScheduled, scenarioLine } from "../../src/shared/command/command-grammar.ts";
 import { decodeOrNull } from "../../src/shared/events/preview.ts";
 import { shellTextLengthMax } from "../../src/shared/shell/parse.ts";

@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import { contractVersion } from "../../src/application/contract/calls.ts";
-import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
-import { windowFrameBytesMax } from "../../src/application/contract/limits.ts";
+import { contractVersion } from "../../src/contract/calls.ts";
+import { type LabFrame, readLabFrame, writeFrame } from "../../src/contract/frames.ts";
+import { windowFrameBytesMax } from "../../src/contract/limits.ts";
 import { openWebLab, type WebLab } from "../../src/main/server/web-lab.ts";
 
 let folder: string;

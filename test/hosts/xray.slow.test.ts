@@ -2,8 +2,8 @@
  * `log.xray` lists the nodes that took part in one traced request. In the lab used here, the user never names a server.
  */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { CallReply } from "../../src/application/contract/calls.ts";
-import type { LabClient } from "../../src/application/contract/client.ts";
+import type { CallReply } from "../../src/contract/calls.ts";
+import type { LabClient } from "../../src/contract/client.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;

@@ -1,6 +1,6 @@
 /** What a failed run shows of a program: the step that broke the rule, the states, and the fields of replies. */
 import { afterAll, expect, test } from "vitest";
-import { testSpec } from "../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { compile, type LabText } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { readMessages } from "../../src/engine/story/close-up/range-messages.ts";

@@ -6,7 +6,7 @@ import {
 	judgeSource,
 	pythonJudgeSource,
 	starterPath,
-} from "../../src/application/lab-editor/palette/program-template.ts";
+} from "../../src/lab-editor/palette/program-template.ts";
 import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { faultText } from "../../src/renderer/features/workbench/state/fault-text.ts";

@@ -1,8 +1,8 @@
 /** A test reports its failure when it is known, and then spends a bounded number of events on it. Counts, not times. */
 
 import { expect, test } from "vitest";
-import { causeLines } from "../../src/application/batch/cause-text.ts";
-import { testSpec } from "../../src/application/batch/test-spec.ts";
+import { causeLines } from "../../src/shared/batch/cause-text.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { executeInline } from "../../src/engine/run/headless-run.ts";
 import { explainFailure } from "../../src/engine/search/search-cause.ts";
 import { prepareSearch, type SearchSetup } from "../../src/engine/search/search-setup.ts";

@@ -1,7 +1,7 @@
 /** A failed check leads to its requests, and their messages are followed as the programs handled them. */
 
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { levelSpec } from "../../src/application/lesson/level.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";

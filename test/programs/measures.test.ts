@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { offeredMeasures } from "../../src/application/lab-editor/offered-measures.ts";
+import { offeredMeasures } from "../../src/lab-editor/offered-measures.ts";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { checkEditedLab } from "../../src/main/programs/editor-check.ts";
 import { serviceProfiles } from "../../src/os/profiles.ts";

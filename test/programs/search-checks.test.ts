@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labSearchSpec } from "../../src/application/batch/test-spec.ts";
+import { labSearchSpec } from "../../src/shared/batch/test-spec.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../src/main/batch/search.ts";

@@ -1,6 +1,6 @@
 /** A failed test names the lines at which a program waits. Each program marks these lines with comments. */
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { probeFailure, type TestOutcome, testInTurn } from "../../src/main/maelstrom/test-run.ts";

@@ -7,7 +7,7 @@ import { contentId, edition } from "../lesson/editions/history.ts";
 import { isStamped } from "../lesson/editions/layout.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import { type ActionLog, actionLog, namesLanguage } from "../lesson/progress/action-log.ts";
-import type { SessionFieldKey } from "../session/session.ts";
+import type { SessionFieldKey } from "../../shared/session/session.ts";
 import { type Assignment, assignmentId, assignmentLimits } from "./assignment.ts";
 
 export const handInField: SessionFieldKey = { subject: "session", of: 0, name: "handIn" };

@@ -3,7 +3,7 @@
  * first, and a pass there counts for every level, so a correct program is tested only once. Pure.
  */
 
-import type { TestVerdict } from "../batch/test-verdict.ts";
+import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import type { Level } from "../lesson/level.ts";
 import { levelsSummary } from "./level-credit.ts";
 

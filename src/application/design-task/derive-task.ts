@@ -15,11 +15,11 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import type { ServiceProfile } from "../../shared/service/profile.ts";
 import { formatDurationText } from "../../shared/time-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
-import { freeName } from "../lab-editor/edits/free-name.ts";
-import { findReferences } from "../lab-editor/edits/references.ts";
-import type { Vertex } from "../lab-editor/lab-graph.ts";
-import type { Catalogue } from "../lab-editor/model.ts";
-import { asMap, asText, isSameValue, mapsAt, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
+import { freeName } from "../../lab-editor/edits/free-name.ts";
+import { findReferences } from "../../lab-editor/edits/references.ts";
+import type { Vertex } from "../../lab-editor/lab-graph.ts";
+import type { Catalogue } from "../../lab-editor/model.ts";
+import { asMap, asText, isSameValue, mapsAt, type RawMap, rawAt, stringsWithin } from "../../lab-editor/raw-data.ts";
 import {
 	type DividedLab,
 	namesMachine,

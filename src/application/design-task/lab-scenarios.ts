@@ -3,9 +3,9 @@ import { type Command, descriptors } from "../../shared/command/command.ts";
 import { resolveTemplate } from "../../shared/command/command-resolution.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { Catalogue, Outline } from "../lab-editor/model.ts";
-import { forecastScenario, isRepairing } from "../lab-editor/scenario/dry-run.ts";
-import { readScenario, type Scenario } from "../lab-editor/scenario/scenario.ts";
+import type { Catalogue, Outline } from "../../lab-editor/model.ts";
+import { forecastScenario, isRepairing } from "../../lab-editor/scenario/dry-run.ts";
+import { readScenario, type Scenario } from "../../lab-editor/scenario/scenario.ts";
 
 export interface TimedFault {
 	readonly atUs: number;

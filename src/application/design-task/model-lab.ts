@@ -10,12 +10,12 @@ import type { LabDescription } from "../../shared/lab/describe.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { substituteNumber } from "../../shared/lab/topology.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { findReferences } from "../lab-editor/edits/references.ts";
-import { type LabGraph, readGraph, type Vertex } from "../lab-editor/lab-graph.ts";
-import type { Catalogue } from "../lab-editor/model.ts";
-import { readOutline } from "../lab-editor/outline.ts";
-import { outlinePlan } from "../lab-editor/outline-plan.ts";
-import { asList, asMap, asText, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
+import { findReferences } from "../../lab-editor/edits/references.ts";
+import { type LabGraph, readGraph, type Vertex } from "../../lab-editor/lab-graph.ts";
+import type { Catalogue } from "../../lab-editor/model.ts";
+import { readOutline } from "../../lab-editor/outline.ts";
+import { outlinePlan } from "../../lab-editor/outline-plan.ts";
+import { asList, asMap, asText, type RawMap, rawAt, stringsWithin } from "../../lab-editor/raw-data.ts";
 import { type Episode, readEpisodes } from "./lab-scenarios.ts";
 
 export interface ModelLab {

@@ -4,7 +4,7 @@ import { randomDelayUsOf } from "../../shared/design/placements.ts";
 import { type DesignTask, formatLab, pick, readCluster, readTask } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
-import { asList, asMap, asText, isSameValue, type RawMap } from "../lab-editor/raw-data.ts";
+import { asList, asMap, asText, isSameValue, type RawMap } from "../../lab-editor/raw-data.ts";
 import { catalogueOf, type DerivedTask, deriveTask, type Services, type TaskSource } from "./derive-task.ts";
 import { type ModelLab, readModelLab, valuesOfSetting } from "./model-lab.ts";
 import type { TaskEdits } from "./task-edits.ts";

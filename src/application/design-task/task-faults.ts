@@ -2,7 +2,7 @@
 import { writtenDurationUs, writtenTimeUs } from "../../shared/command/written-line.ts";
 import { formatDurationText } from "../../shared/time-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import { isSameValue } from "../lab-editor/raw-data.ts";
+import { isSameValue } from "../../lab-editor/raw-data.ts";
 import { toTaskFault } from "./lab-faults.ts";
 import { type DividedLab, type NamedKind, roleSelectorOf } from "./model-lab.ts";
 import type { TaskEdits } from "./task-edits.ts";

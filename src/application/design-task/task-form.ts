@@ -11,9 +11,9 @@ import { namesNodes } from "../../shared/lab/service-calls.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import { freeName } from "../lab-editor/edits/free-name.ts";
-import type { Vertex } from "../lab-editor/lab-graph.ts";
-import { asList, asText, isSameValue, type RawMap } from "../lab-editor/raw-data.ts";
+import { freeName } from "../../lab-editor/edits/free-name.ts";
+import type { Vertex } from "../../lab-editor/lab-graph.ts";
+import { asList, asText, isSameValue, type RawMap } from "../../lab-editor/raw-data.ts";
 import {
 	checkWithRoles,
 	type DividedLab,

@@ -1,7 +1,7 @@
 /** Finds learners by the names that students type. Pure. */
 import { createWordFilter } from "../../shared/text/word-filter.ts";
 import { identityOf, type Student } from "../assignment/student.ts";
-import type { LearnerView } from "../contract/progress-calls.ts";
+import type { LearnerView } from "../../contract/progress-calls.ts";
 
 const tokenise = (names: readonly string[]): string[] =>
 	names

@@ -1,6 +1,6 @@
 /** Decides which commands a run must lack to be without some of its faults. The kernel only sees the result. Pure. */
 
-import type { FaultCommand } from "../../application/contract/cause-calls.ts";
+import type { FaultCommand } from "../../contract/cause-calls.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { formatCommand } from "../../shared/command/command-format.ts";

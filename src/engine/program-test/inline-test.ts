@@ -3,8 +3,8 @@
  * same verdict. `findFailure` on a pool finds the same failure, but can describe it in a run with fewer faults.
  */
 
-import { testSpec } from "../../application/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../application/batch/test-verdict.ts";
+import { testSpec } from "../../shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { type Level, levelSpec } from "../../application/lesson/level.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";

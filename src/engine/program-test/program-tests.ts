@@ -4,7 +4,7 @@
  */
 
 import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../application/assignment/program-verdict.ts";
-import type { TestVerdict } from "../../application/batch/test-verdict.ts";
+import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import type { Level } from "../../application/lesson/level.ts";

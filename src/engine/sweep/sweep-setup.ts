@@ -1,6 +1,6 @@
 /** Validates a sweep, and compiles its combinations. */
 
-import type { SweepLayout } from "../../application/batch/sweep-row.ts";
+import type { SweepLayout } from "../../shared/batch/sweep-row.ts";
 import {
 	combinationAt,
 	combinationCount,
@@ -9,7 +9,7 @@ import {
 	type SweepGrid,
 	type SweepSpec,
 	sweepLimits,
-} from "../../application/batch/sweep-spec.ts";
+} from "../../shared/batch/sweep-spec.ts";
 import { builtInCheck } from "../../core/checks/program-errors.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";

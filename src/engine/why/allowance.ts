@@ -1,7 +1,7 @@
 /** What each fault adds to a count that a check allows up to a limit, if only their sum exceeds it. Pure. */
 
-import { readableLine } from "../../application/batch/cause-text.ts";
-import { blamedFaults, effectsOf, type FaultFindings } from "../../application/batch/explanation.ts";
+import { readableLine } from "../../shared/batch/cause-text.ts";
+import { blamedFaults, effectsOf, type FaultFindings } from "../../shared/batch/explanation.ts";
 import { allMilli, type Check } from "../../shared/check/check.ts";
 import { capitalise } from "../../shared/check/check-sentence.ts";
 import { givesCommand } from "../../shared/command/command-source.ts";

@@ -5,7 +5,7 @@ import {
 	type ExplainedFailure,
 	type ExplainedFault,
 	effectsOf,
-} from "../../application/batch/explanation.ts";
+} from "../../shared/batch/explanation.ts";
 import { required } from "../../shared/errors.ts";
 import { describeHarms, filterHarms, harmsWithin } from "./harm.ts";
 import type { OutageCourse, TrackedFailure } from "./tracked-failure.ts";

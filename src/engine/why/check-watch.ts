@@ -1,6 +1,6 @@
 /** Follows one check through a run, to find when it failed and by how much. Pure. */
 
-import type { Failure } from "../../application/batch/explanation.ts";
+import type { Failure } from "../../shared/batch/explanation.ts";
 import type { CheckFold, CheckVerdict } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
 import type { Check } from "../../shared/check/check.ts";

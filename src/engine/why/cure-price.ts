@@ -1,6 +1,6 @@
 /** What a change that prevents a failure costs: the checks that it makes fail, and the work that it loses. Pure. */
 
-import type { ComparedWork, Price, WorkOutcomes } from "../../application/batch/explanation.ts";
+import type { ComparedWork, Price, WorkOutcomes } from "../../shared/batch/explanation.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { checkLabel } from "../../shared/failure-text/failure-text.ts";
 import type { WorkTotal } from "../../shared/health/health.ts";

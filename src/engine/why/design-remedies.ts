@@ -3,7 +3,7 @@
  * tries. Only for reports in practice: no verdict depends on it. Runs on the calling thread.
  */
 
-import { testSpec } from "../../application/batch/test-spec.ts";
+import { testSpec } from "../../shared/batch/test-spec.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { unlessInvalid } from "../../shared/errors.ts";

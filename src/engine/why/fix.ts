@@ -1,6 +1,6 @@
 /** Turns a cure into options that start a run of the lab, and into the words of the lab's forms. Pure. */
 
-import type { Fix } from "../../application/batch/explanation.ts";
+import type { Fix } from "../../shared/batch/explanation.ts";
 import type { PlainValue } from "../../shared/codec.ts";
 import { formatLab } from "../../shared/design/task.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";

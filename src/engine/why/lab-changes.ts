@@ -1,6 +1,6 @@
 /** The changes to a lab that might prevent a failure: safer settings, and undoing the variant and parameters. Pure. */
 
-import type { Fix, Remedy } from "../../application/batch/explanation.ts";
+import type { Fix, Remedy } from "../../shared/batch/explanation.ts";
 import type { PlainValue } from "../../shared/codec.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { isOpenSetting, readTask } from "../../shared/design/task.ts";

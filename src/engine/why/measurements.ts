@@ -2,7 +2,7 @@
  * The steps to a failure for which no fault is to blame: what the failing run has, and the run with its cheapest cure
  * lacks. A failure with a cause has the nodes' decisions instead. Pure.
  */
-import type { Step } from "../../application/batch/explanation.ts";
+import type { Step } from "../../shared/batch/explanation.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
 import type { Cure } from "./cure-search.ts";
 import { checkSteps, type FailureInRun, failedUsOf, toldUntilUs } from "./failure-course.ts";

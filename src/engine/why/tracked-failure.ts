@@ -1,6 +1,6 @@
 /** A failure of the saved run, with the questions that other runs answer about it. Pure. */
 
-import type { Failure, Outcome } from "../../application/batch/explanation.ts";
+import type { Failure, Outcome } from "../../shared/batch/explanation.ts";
 import type { CheckQuestion } from "./check-watch.ts";
 import type { Harm } from "./harm.ts";
 import type { ObservedRun } from "./observed-run.ts";

@@ -1,6 +1,6 @@
 /** Whether another run has the failure that a witness stands for. No run has the very same request. Pure. */
 
-import type { Outcome } from "../../application/batch/explanation.ts";
+import type { Outcome } from "../../shared/batch/explanation.ts";
 import { type BadWork, reactionUs, type Witness } from "../../shared/health/witnesses.ts";
 import {
 	describeHarms,

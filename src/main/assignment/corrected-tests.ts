@@ -1,7 +1,7 @@
 /** Tests a program or design that an earlier release handed in, and finds the corrections that can affect its result. */
 
 import type { ProgramVerdict } from "../../application/assignment/program-verdict.ts";
-import { testSpec } from "../../application/batch/test-spec.ts";
+import { testSpec } from "../../shared/batch/test-spec.ts";
 import type { Invariant, InvariantFold } from "../../core/node-api.ts";
 import type { EngineContext } from "../../engine/context.ts";
 import { labWithCode } from "../../engine/program-test/lab-with-code.ts";

@@ -1,6 +1,6 @@
 /** Reads a hand-in for its student, who wants to see the answers or to continue with them. Simulates nothing. */
 import { handInField, handInSchema, handInVersion } from "../../application/assignment/hand-in.ts";
-import type { HandInView } from "../../application/contract/progress-calls.ts";
+import type { HandInView } from "../../contract/progress-calls.ts";
 import { FileError } from "../files/file-error.ts";
 import type { HandInBackup } from "../progress/restore-hand-in.ts";
 import { openSession } from "../session-store/reader.ts";

@@ -5,7 +5,7 @@
 import { statSync } from "node:fs";
 import { type HandIn, handInField, handInSchema, handInVersion } from "../../application/assignment/hand-in.ts";
 import type { Flag } from "../../application/assignment/marked-hand-in.ts";
-import type { DamagedPart } from "../../application/session/session.ts";
+import type { DamagedPart } from "../../shared/session/session.ts";
 import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, type FormatLimit, updateAdvice } from "../../shared/newer-format.ts";

@@ -1,7 +1,7 @@
 /** The lesson editor's tasks for a `WorkPool` thread: parsing a document, checking it, and writing examples for it. */
 
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import { freeName } from "../../application/lab-editor/edits/free-name.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
+import { freeName } from "../../lab-editor/edits/free-name.ts";
 import { headSchema } from "../../application/lesson/parsing/directives.ts";
 import type { LessonSource } from "../../application/lesson/parsing/lesson-source.ts";
 import { LessonProblemsError, rangeOf, readLessonSource } from "../../application/lesson/parsing/lesson-source.ts";

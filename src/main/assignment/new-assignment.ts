@@ -30,7 +30,7 @@ import {
 	withQuestions,
 } from "../../application/assignment/questions.ts";
 import { withSearchLock } from "../../application/assignment/search-lock.ts";
-import { windowFrameBytesMax } from "../../application/contract/limits.ts";
+import { windowFrameBytesMax } from "../../contract/limits.ts";
 import { countPublicAnswers } from "../../application/course/course-review.ts";
 import {
 	isDesign,

@@ -16,7 +16,7 @@ import { type HandIn, type HandInHeader, handInField, handInVersionFor } from ".
 import { compactLog } from "../../application/lesson/progress/lesson-work.ts";
 import { canContinueTo, type RunPoint } from "../../application/lesson/progress/simulation.ts";
 import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
-import { personField, sessionLimits } from "../../application/session/session.ts";
+import { personField, sessionLimits } from "../../shared/session/session.ts";
 import { LessonRun } from "../../engine/lesson/lesson-run.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
-import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
+import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
 import { z } from "../../shared/encoding/schema.ts";
 import { identifyBatch } from "./identity.ts";
 import { type JournalHeader, JournalWriter, readJournal, readJournalHeader } from "./journal.ts";

@@ -1,7 +1,7 @@
 /** Names the journals of a batch's parts, and joins them into the results of the unsplit batch. */
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { formatPartList, type Part, partSize } from "../../application/batch/part.ts";
+import { formatPartList, type Part, partSize } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { identityDifference } from "./identity.ts";
 import {

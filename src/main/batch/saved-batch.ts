@@ -3,9 +3,9 @@
  * ignored.
  */
 import { readFileSync, statSync } from "node:fs";
-import { type SweepRow, sweepRow } from "../../application/batch/sweep-row.ts";
-import { sweepSpec } from "../../application/batch/sweep-spec.ts";
-import { windowLimits } from "../../application/batch/window-limits.ts";
+import { type SweepRow, sweepRow } from "../../shared/batch/sweep-row.ts";
+import { sweepSpec } from "../../shared/batch/sweep-spec.ts";
+import { windowLimits } from "../../shared/batch/window-limits.ts";
 import { list, text, z } from "../../shared/encoding/schema.ts";
 import {
 	type SearchProgress,

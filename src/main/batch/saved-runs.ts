@@ -2,8 +2,8 @@
  * Finds the runs of a sweep among the results of sweeps that differ from it only in the number of seeds, which changes
  * the index of a run. Rows are read as a stream, so memory does not grow with their number.
  */
-import { isInPart, type Part } from "../../application/batch/part.ts";
-import type { SweepRow } from "../../application/batch/sweep-row.ts";
+import { isInPart, type Part } from "../../shared/batch/part.ts";
+import type { SweepRow } from "../../shared/batch/sweep-row.ts";
 import { QuorateError } from "../../shared/errors.ts";
 
 /** The first rows of a sweep, or of one of its parts. */

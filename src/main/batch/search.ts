@@ -1,6 +1,6 @@
 /** Searches a lab for a failure on a pool, and shrinks it. Shared by the command line and the window. Thread: main. */
 
-import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
+import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
 import { parseFault } from "../../engine/faults/fault.ts";
 import { explainFailure, shrinkingProgress } from "../../engine/search/search-cause.ts";
 import { type Candidate, describeFailure, type Finding, type ReportedRun } from "../../engine/search/search-failure.ts";

@@ -1,8 +1,8 @@
 /** The work of a sweep that pool threads do: compiling a combination, and executing one run. */
 
 import { LRUCache } from "lru-cache";
-import type { SweepRow } from "../../application/batch/sweep-row.ts";
-import { runAt } from "../../application/batch/sweep-spec.ts";
+import type { SweepRow } from "../../shared/batch/sweep-row.ts";
+import { runAt } from "../../shared/batch/sweep-spec.ts";
 import { measuredRun } from "../../engine/sweep/sweep-run.ts";
 import type { CompiledCombination, SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { compileCombination } from "../../engine/sweep/sweep-setup.ts";

@@ -1,8 +1,8 @@
 /** Writes the results of a sweep as RFC 4180 CSV, with one row for each run. */
 import { createHash } from "node:crypto";
-import { rowResult, rowResultLabels, type SweepLayout, type SweepRow } from "../../application/batch/sweep-row.ts";
-import { combinationAt, runAt, runCount } from "../../application/batch/sweep-spec.ts";
-import { SweepSummary } from "../../application/batch/sweep-summary.ts";
+import { rowResult, rowResultLabels, type SweepLayout, type SweepRow } from "../../shared/batch/sweep-row.ts";
+import { combinationAt, runAt, runCount } from "../../shared/batch/sweep-spec.ts";
+import { SweepSummary } from "../../shared/batch/sweep-summary.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { csvTextCell } from "../export/csv-cells.ts";
 import { hashFile } from "../files/hash.ts";

@@ -1,8 +1,8 @@
 /** Runs a sweep on a pool. Shared by the command line and the window. Thread: main. */
 
-import { indexInBatch, type Part, partSize, wholeBatch } from "../../application/batch/part.ts";
-import type { SweepRow } from "../../application/batch/sweep-row.ts";
-import { combinationCount, runCount } from "../../application/batch/sweep-spec.ts";
+import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
+import type { SweepRow } from "../../shared/batch/sweep-row.ts";
+import { combinationCount, runCount } from "../../shared/batch/sweep-spec.ts";
 import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { required } from "../../shared/errors.ts";
 import type { BatchPool } from "./batch-pool.ts";

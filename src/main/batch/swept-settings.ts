@@ -1,7 +1,7 @@
 /** Lets a sweep in the window vary settings that are no parameters of its lab. Thread: reader. */
 
-import { resolveGrid, type SweepGrid, type SweepSpec } from "../../application/batch/sweep-spec.ts";
-import { withSettingsAsParameters } from "../../application/lab-editor/forms/sweep-settings.ts";
+import { resolveGrid, type SweepGrid, type SweepSpec } from "../../shared/batch/sweep-spec.ts";
+import { withSettingsAsParameters } from "../../lab-editor/forms/sweep-settings.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { compileCombination } from "../../engine/sweep/sweep-setup.ts";
 import { registry, serviceTables } from "../../os/registry.ts";

@@ -4,7 +4,7 @@
  */
 import { basename, join } from "node:path";
 import { LRUCache } from "lru-cache";
-import type { CourseView } from "../../application/contract/course-calls.ts";
+import type { CourseView } from "../../contract/course-calls.ts";
 import { type Course, type CourseItem, contentOf, courseLimits, readCourse } from "../../application/course/course.ts";
 import { asTranslationOf } from "../../application/lesson/editions/layout.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";

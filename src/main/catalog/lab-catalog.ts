@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { guideFile } from "../../application/session/session.ts";
+import { guideFile } from "../../shared/session/session.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";

@@ -7,7 +7,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { cp, readdir } from "node:fs/promises";
 import { homedir, userInfo } from "node:os";
 import { dirname, join } from "node:path";
-import type { Push } from "../../application/contract/pushes.ts";
+import type { Push } from "../../contract/pushes.ts";
 import { QuorateError, type SerialisedError, unlessInvalid } from "../../shared/errors.ts";
 import { acquireFileLock } from "../database/file-lock.ts";
 import { makeFolder } from "../files/durable-folder.ts";

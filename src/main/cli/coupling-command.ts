@@ -1,6 +1,6 @@
 /** `quorate coupling`: benchmarks shared memory against message passing on real threads. */
 
-import type { CouplingReport } from "../../application/contract/coupling.ts";
+import type { CouplingReport } from "../../contract/coupling.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { formatNanoseconds, formatPreciseDuration } from "../../shared/time-text.ts";
 import { defaultThreadCount, runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { copyKey } from "../../application/assignment/copy-key.ts";
-import type { CallRequest } from "../../application/contract/calls.ts";
+import type { CallRequest } from "../../contract/calls.ts";
 import type { CourseItem } from "../../application/course/course.ts";
 import { withDeadline } from "../../application/marking/key-correction.ts";
 import { QuorateError, required } from "../../shared/errors.ts";

@@ -2,7 +2,7 @@
  * Changes what a course's assignments inherit. The teacher's decisions follow their students to another list, and an
  * assignment that leaves its course keeps its marks.
  */
-import type { ClassEdit, ClassEffect } from "../../application/contract/term-calls.ts";
+import type { ClassEdit, ClassEffect } from "../../contract/term-calls.ts";
 import type { CoursePlan } from "../../application/course/course-plan.ts";
 import { changeInherited } from "../../application/marking/class-change.ts";
 import {

@@ -1,6 +1,6 @@
 /** Puts a course into the one-file page or a SCORM package, and finds the items that the page cannot run. */
-import { type Capability, describeUnmetNeeds, pageLacks } from "../../application/contract/capabilities.ts";
-import { builtInNeeds, lessonNeeds } from "../../application/contract/material-needs.ts";
+import { type Capability, describeUnmetNeeds, pageLacks } from "../../contract/capabilities.ts";
+import { builtInNeeds, lessonNeeds } from "../../contract/material-needs.ts";
 import { type Course, type CourseContent, type CourseItem, courseJson } from "../../application/course/course.ts";
 import type { CourseFinding } from "../../application/course/course-review.ts";
 import { compile, embeddedLab } from "../../engine/run/lab-text.ts";

@@ -1,5 +1,5 @@
 /** The work on courses that parses whole files, and therefore runs on a reader thread. */
-import type { CallRequest } from "../../application/contract/calls.ts";
+import type { CallRequest } from "../../contract/calls.ts";
 import { compareEditions, courseJson } from "../../application/course/course.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { readAssignmentFile } from "../catalog/assignment-file.ts";

@@ -3,8 +3,8 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import { newerAssignment } from "../../application/assignment/lineage.ts";
-import type { CallReply } from "../../application/contract/calls.ts";
-import type { ClassEffect } from "../../application/contract/term-calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import type { ClassEffect } from "../../contract/term-calls.ts";
 import {
 	type Course,
 	type CourseItem,

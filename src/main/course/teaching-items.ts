@@ -1,8 +1,8 @@
 /** Lists a library's courses and assignments for their teacher, and finds those with unpublished changes. */
 import { type Assignment, type AssignmentKey, editionOf } from "../../application/assignment/assignment.ts";
 import { noChoices } from "../../application/assignment/correction/correction.ts";
-import type { CallReply } from "../../application/contract/calls.ts";
-import type { TeachingItem } from "../../application/contract/teaching-calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import type { TeachingItem } from "../../contract/teaching-calls.ts";
 import type { CoursePlan } from "../../application/course/course-plan.ts";
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import { QuorateError } from "../../shared/errors.ts";

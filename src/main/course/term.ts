@@ -1,6 +1,6 @@
 /** Reads the marking of a course's assignments for its table. Writes nothing. */
 import { setImmediate } from "node:timers/promises";
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import type { CourseItem } from "../../application/course/course.ts";
 import type { CoursePlan } from "../../application/course/course-plan.ts";
 import { deriveClassResults } from "../../application/marking/class-results.ts";

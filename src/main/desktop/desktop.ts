@@ -5,8 +5,8 @@
 
 import { basename, join } from "node:path";
 import { app, BrowserWindow, session as electronSession, Menu, shell } from "electron";
-import type { Push } from "../../application/contract/pushes.ts";
-import type { MenuActionId } from "../../application/contract/window-actions.ts";
+import type { Push } from "../../contract/pushes.ts";
+import type { MenuActionId } from "../../contract/window-actions.ts";
 import { fileExtensions } from "../../shared/text/file-kind.ts";
 import { removeSync } from "../files/held-file.ts";
 import { emptyReply } from "../lab-service/connection/call-handlers.ts";

@@ -8,7 +8,7 @@ import {
 	type OpenDialogOptions,
 	type SaveDialogOptions,
 } from "electron";
-import type { PickOptions } from "../../application/contract/desktop-calls.ts";
+import type { PickOptions } from "../../contract/desktop-calls.ts";
 import type { SaveProposal } from "../lab-service/transfers/host-capabilities.ts";
 import type { DialogFolder } from "./dialog-folder.ts";
 

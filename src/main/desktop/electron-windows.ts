@@ -4,10 +4,10 @@
  */
 
 import { type IpcMainEvent, ipcMain, type WebContents } from "electron";
-import type { PageState } from "../../application/contract/desktop-calls.ts";
-import { channels } from "../../application/contract/ipc-channels.ts";
-import { labFrameBytesMax } from "../../application/contract/limits.ts";
-import type { Push, PushName } from "../../application/contract/pushes.ts";
+import type { PageState } from "../../contract/desktop-calls.ts";
+import { channels } from "../../contract/ipc-channels.ts";
+import { labFrameBytesMax } from "../../contract/limits.ts";
+import type { Push, PushName } from "../../contract/pushes.ts";
 import type { Connection, Owner } from "../lab-service/connection/connection.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 

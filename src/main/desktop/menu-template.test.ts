@@ -1,7 +1,7 @@
 import { join, resolve } from "node:path";
 import type { MenuItemConstructorOptions } from "electron";
 import { expect, test } from "vitest";
-import { menuActions } from "../../application/contract/window-actions.ts";
+import { menuActions } from "../../contract/window-actions.ts";
 import { enabledItems, menuTemplate } from "./menu-template.ts";
 
 const noop = (): void => {};

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { app, nativeTheme } from "electron";
-import type { PageState } from "../../application/contract/desktop-calls.ts";
+import type { PageState } from "../../contract/desktop-calls.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 
 type Theme = PageState["theme"];

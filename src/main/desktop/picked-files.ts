@@ -4,9 +4,9 @@ import type { Stats } from "node:fs";
 import { open, readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
-import type { CallReply } from "../../application/contract/calls.ts";
-import { pickedFilesMax } from "../../application/contract/desktop-calls.ts";
-import { uploadBytesMax } from "../../application/contract/file-calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import { pickedFilesMax } from "../../contract/desktop-calls.ts";
+import { uploadBytesMax } from "../../contract/file-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 
 interface FoundFile {

@@ -5,7 +5,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { app, BrowserWindow, clipboard, Menu, nativeImage, type Session, screen } from "electron";
-import type { MenuActionId } from "../../application/contract/window-actions.ts";
+import type { MenuActionId } from "../../contract/window-actions.ts";
 import { programFolder } from "../files/program-folder.ts";
 import type { ErrorLog } from "../run/error-log.ts";
 import { confirmDiscard } from "./dialogs.ts";

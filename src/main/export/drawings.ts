@@ -1,6 +1,6 @@
 /** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
-import { type ExportMetadata, serialiseMetadataAscii } from "../../application/session/export-metadata.ts";
+import { type ExportMetadata, serialiseMetadataAscii } from "../../shared/session/export-metadata.ts";
 import { timelineSvg } from "../../drawing/event-timeline/timeline-svg.ts";
 import type { TimelineTimeBase } from "../../drawing/event-timeline/timeline-types.ts";
 import type { Point } from "../../drawing/geometry/points.ts";

@@ -3,8 +3,8 @@
  * report are built in memory from a bounded part of the log.
  */
 
-import type { Explanation } from "../../application/batch/explanation.ts";
-import type { ExportFormat } from "../../application/session/export-formats.ts";
+import type { Explanation } from "../../shared/batch/explanation.ts";
+import type { ExportFormat } from "../../shared/session/export-formats.ts";
 import type { ByteSink } from "../files/output-file.ts";
 import { type DrawingOptions, timelineFile, topologyFile } from "./drawings.ts";
 import { csvText, excelBytes } from "./formats/csv.ts";
@@ -17,7 +17,7 @@ import { reportPage } from "./report/report.ts";
 import type { ExportFilter, ExportSource, Piece } from "./source.ts";
 import { wellFormedSource } from "./well-formed.ts";
 
-export { type ExportFormat, exportFormats } from "../../application/session/export-formats.ts";
+export { type ExportFormat, exportFormats } from "../../shared/session/export-formats.ts";
 export type { DrawingOptions } from "./drawings.ts";
 export type { ExportFilter, ExportSource } from "./source.ts";
 

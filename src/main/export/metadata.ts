@@ -1,12 +1,12 @@
 /** Metadata of an exported file: the source session and the exported part of it. */
 import { basename } from "node:path";
-import type { ExportFormat } from "../../application/session/export-formats.ts";
+import type { ExportFormat } from "../../shared/session/export-formats.ts";
 import {
 	buildExportMetadata,
 	describeFilters,
 	type ExportMetadata,
 	type ExportScope,
-} from "../../application/session/export-metadata.ts";
+} from "../../shared/session/export-metadata.ts";
 import { toHex } from "../../core/digest.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 

@@ -1,5 +1,5 @@
 /** Wraps a session to report export progress. Drawings and the report may make several passes over the log. */
-import type { ExportChoice } from "../../application/session/export-formats.ts";
+import type { ExportChoice } from "../../shared/session/export-formats.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { ExportSource } from "./source.ts";
 

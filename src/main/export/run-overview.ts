@@ -1,6 +1,6 @@
 /** Reads the answers of the Overview from a session, for the report and for `quorate replay --summary`. */
 
-import type { RecordedCheckResult } from "../../application/session/session.ts";
+import type { RecordedCheckResult } from "../../shared/session/session.ts";
 import { registry, serviceProfiles } from "../../os/registry.ts";
 import { checkDescription } from "../../shared/check/check.ts";
 import { capitalise } from "../../shared/check/check-sentence.ts";

@@ -2,7 +2,7 @@
  * Time series of load and latency for charts, aggregated from the events in a range. A point is one time bucket of
  * `stepUs`; a lane is a node's row in the result. A request is a root span, as in the list of requests.
  */
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";

@@ -1,6 +1,6 @@
 /** Input and filter of an export. Events are streamed, so memory does not grow with the log. */
 
-import type { SessionBranch, SessionDamage, SessionNote } from "../../application/session/session.ts";
+import type { SessionBranch, SessionDamage, SessionNote } from "../../shared/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type DecodedEvent, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { type EventKind, eventKindById } from "../../shared/events/event-schema.ts";

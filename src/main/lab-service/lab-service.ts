@@ -6,10 +6,10 @@
 import { copyFile, realpath, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { assignmentLimits } from "../../application/assignment/assignment.ts";
-import type { OpenedFile } from "../../application/contract/opened-file.ts";
-import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
-import type { Push } from "../../application/contract/pushes.ts";
-import type { StepOutcome, WindowTestStep } from "../../application/contract/self-test.ts";
+import type { OpenedFile } from "../../contract/opened-file.ts";
+import type { OwnLabView } from "../../contract/own-lab-calls.ts";
+import type { Push } from "../../contract/pushes.ts";
+import type { StepOutcome, WindowTestStep } from "../../contract/self-test.ts";
 import { lessonFormatInfo } from "../../application/lesson/lesson-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import type { SerialisedError } from "../../shared/errors.ts";

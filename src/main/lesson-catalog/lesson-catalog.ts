@@ -6,7 +6,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import type { EarlierQuestion, Lesson } from "../../application/lesson/lesson.ts";
 import { toListing } from "../../application/lesson/lesson-listing.ts";
 import { readingOrder } from "../../application/lesson/lesson-order.ts";

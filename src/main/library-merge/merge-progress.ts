@@ -1,7 +1,7 @@
 /** Merges learners as their progress files would, and also the records of their hand-ins and their code. */
 import { existsSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import type { LearnerView } from "../../application/contract/progress-calls.ts";
+import type { LearnerView } from "../../contract/progress-calls.ts";
 import { isSameName, knownNames, shareStudentNumber } from "../../application/learner/learner-names.ts";
 import { required } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";

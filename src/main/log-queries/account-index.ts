@@ -3,13 +3,13 @@
  * its new events. Runs on the reader thread.
  */
 
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import {
 	periodsMax,
 	slotsMax,
 	turningPointCharsMax,
 	turningPointsMax,
-} from "../../application/contract/turning-point-views.ts";
+} from "../../contract/turning-point-views.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { mostImportant } from "../../shared/account/turning-point-selection.ts";
 import { oneLine } from "../../shared/events/preview.ts";

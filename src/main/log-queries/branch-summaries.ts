@@ -1,7 +1,7 @@
 /** Names each branch of a session by what differs from its parent, and finds how it went. Runs on a reader thread. */
 import { LRUCache } from "lru-cache";
-import type { BranchSummary } from "../../application/contract/log-calls.ts";
-import type { SessionBranch } from "../../application/session/session.ts";
+import type { BranchSummary } from "../../contract/log-calls.ts";
+import type { SessionBranch } from "../../shared/session/session.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
 import { describeBranchChange } from "../../shared/command/command-differences.ts";

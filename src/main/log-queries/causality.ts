@@ -6,7 +6,7 @@
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import { isInjected } from "../../shared/command/fault-events.ts";
 import { decodeRecord, offsetOf } from "../../shared/events/event-record.ts";
 import { type DropReason, dropReasons, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";

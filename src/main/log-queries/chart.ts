@@ -1,6 +1,6 @@
 /** Evaluates expressions per time period of a log, for charts. Runs on the reader thread. */
 
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { flowCanvases, layOutRun } from "../../../test/support/drawing/flow-picture.ts";
-import { labSummary } from "../../application/contract/library-views.ts";
+import { labSummary } from "../../contract/library-views.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { foldersWith } from "../catalog/catalog-folders.ts";

@@ -1,7 +1,7 @@
 /** Reduces the layout of a run's topology to the data of a thumbnail. */
 
-import type { CallReply } from "../../application/contract/calls.ts";
-import { thumbnailLinksMax, thumbnailNodesMax } from "../../application/contract/library-views.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import { thumbnailLinksMax, thumbnailNodesMax } from "../../contract/library-views.ts";
 import type { Box } from "../../drawing/geometry/boxes.ts";
 import type { Point } from "../../drawing/geometry/points.ts";
 import { outlineLab } from "../../drawing/lab-outline.ts";

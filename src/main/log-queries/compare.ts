@@ -1,6 +1,6 @@
 /** Finds the common prefix of two logs and their first differing event. */
 
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { recordLengthWord } from "../../shared/events/event-record.ts";
 import { atUsOf, type OpenLog } from "../session-store/log-location.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { kindOf } from "../session-store/log-location.ts";
 import { DensityIndex } from "./density.ts";

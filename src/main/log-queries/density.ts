@@ -4,8 +4,8 @@
  * the node count.
  */
 
-import type { CallReply } from "../../application/contract/calls.ts";
-import { bandsMax } from "../../application/contract/timeline-views.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import { bandsMax } from "../../contract/timeline-views.ts";
 import { BandFold } from "../../drawing/bands.ts";
 import { type CommandOwner, ownerOf } from "../../shared/command/command-owners.ts";
 import { ControlMarkFold, isSpeedUp } from "../../shared/command/control-marks.ts";

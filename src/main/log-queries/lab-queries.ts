@@ -1,8 +1,8 @@
 /** The queries that list, read and compile labs and lessons. They run on a reader thread, so they may block. */
 
-import type { SweepRow } from "../../application/batch/sweep-row.ts";
-import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
-import type { CallRequest } from "../../application/contract/calls.ts";
+import type { SweepRow } from "../../shared/batch/sweep-row.ts";
+import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
+import type { CallRequest } from "../../contract/calls.ts";
 import { reopenTask, type TaskFiles } from "../../application/design-task/saved-task.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { buildDesignLab } from "../../engine/design-test/design-lab.ts";

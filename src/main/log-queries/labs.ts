@@ -1,7 +1,7 @@
 /** Lists and describes labs for the window. Only reads files. */
 
 import { basename } from "node:path";
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { compile, type LabText } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/registry.ts";

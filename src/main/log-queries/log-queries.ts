@@ -1,7 +1,7 @@
 /** The queries about the events of a recorded branch. They run on a reader thread, so they may block. */
 
-import type { CallName, CallReply, CallRequest } from "../../application/contract/calls.ts";
-import { pageBytesMax } from "../../application/contract/views.ts";
+import type { CallName, CallReply, CallRequest } from "../../contract/calls.ts";
+import { pageBytesMax } from "../../contract/views.ts";
 import { toHex } from "../../core/digest.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { addedCommandLines, withAttachmentNames } from "../../engine/run/recover-overrides.ts";

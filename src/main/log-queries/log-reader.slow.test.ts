@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { DirectRecorder } from "../../../test/support/sessions/direct-recorder.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
-import { readEventPage } from "../../application/contract/event-page.ts";
+import { readEventPage } from "../../contract/event-page.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";

@@ -1,6 +1,6 @@
 /** Lists the commands that users gave during a run. Runs on a reader thread. */
 
-import { manualCommandsMax } from "../../application/contract/log-calls.ts";
+import { manualCommandsMax } from "../../contract/log-calls.ts";
 import { kindId, offsetOf } from "../../shared/events/event-record.ts";
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { kindOf } from "../session-store/log-location.ts";

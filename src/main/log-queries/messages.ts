@@ -1,6 +1,6 @@
 /** Reconstructs messages from the log, from the send event to the outcome of each copy. Scans are bounded. */
 
-import type { arrowView } from "../../application/contract/views.ts";
+import type { arrowView } from "../../contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import { bodyOf, offsetsOf } from "../../shared/events/event-record.ts";
 import { InFlightMessages, readMessageStep } from "../../shared/events/message-pairing.ts";

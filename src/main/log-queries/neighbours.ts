@@ -3,7 +3,7 @@
  * request or reply. Scans are bounded.
  */
 
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import { offsetOf } from "../../shared/events/event-record.ts";
 import { messageKey } from "../../shared/events/message-pairing.ts";
 import { atUsOf, idOf, iterateBackwards, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";

@@ -3,7 +3,7 @@
  * bounded.
  */
 
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import { kindId, offsetOf, recordLengthWord } from "../../shared/events/event-record.ts";
 import { eventSchema } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

@@ -9,7 +9,7 @@ import {
 } from "../../application/design-task/derive-task.ts";
 import { settingValue, withoutSettings, withSetting } from "../../application/design-task/model-lab.ts";
 import { defaultsId, type TaskForm } from "../../application/design-task/task-form.ts";
-import type { RawMap } from "../../application/lab-editor/raw-data.ts";
+import type { RawMap } from "../../lab-editor/raw-data.ts";
 import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
 import { nearbyValues } from "../../engine/design-test/neighbours.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";

@@ -1,10 +1,10 @@
 /** The queries about a session file as a whole. They run on a reader thread, so they may block. */
 
 import { handInField } from "../../application/assignment/hand-in.ts";
-import type { CallReply } from "../../application/contract/calls.ts";
-import type { FaultCommand } from "../../application/contract/cause-calls.ts";
-import { toBranchOrigin } from "../../application/session/note-pins.ts";
-import type { NoteChange, SessionNote } from "../../application/session/session.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import type { FaultCommand } from "../../contract/cause-calls.ts";
+import { toBranchOrigin } from "../../shared/session/note-pins.ts";
+import type { NoteChange, SessionNote } from "../../shared/session/session.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { omitFault } from "../../engine/faults/omitted-faults.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";

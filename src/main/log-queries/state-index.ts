@@ -4,9 +4,9 @@
  * nearest checkpoint, so it reads a bounded part of the log.
  */
 
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import { flightsMax } from "../../application/contract/views.ts";
-import type { SessionDetail } from "../../application/session/session.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
+import { flightsMax } from "../../contract/views.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";

@@ -1,7 +1,7 @@
 /** Summarises a session for the library without scanning its log. */
 
-import type { CallReply } from "../../application/contract/calls.ts";
-import { lessonTitleFile } from "../../application/session/session.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import { lessonTitleFile } from "../../shared/session/session.ts";
 import { type CheckResult, readStoredResult } from "../../shared/check/result.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { record } from "../../../test/support/sessions/recorded-run.ts";
-import { thumbnailBuckets, thumbnailMarksMax, thumbnailView } from "../../application/contract/library-views.ts";
+import { thumbnailBuckets, thumbnailMarksMax, thumbnailView } from "../../contract/library-views.ts";
 import { openSession } from "../session-store/reader.ts";
 import { buildThumbnail } from "./thumbnails.ts";
 

@@ -3,8 +3,8 @@
  * sampled by block start times, so the cost is about constant.
  */
 
-import type { CallReply } from "../../application/contract/calls.ts";
-import { thumbnailBuckets, thumbnailMarksMax } from "../../application/contract/library-views.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import { thumbnailBuckets, thumbnailMarksMax } from "../../contract/library-views.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { findFaultRequest } from "../../engine/faults/scenario-faults.ts";
 import { registry } from "../../os/registry.ts";

@@ -2,7 +2,7 @@
  * Answers `log.timeline` for one branch. The whole run is sampled once and continued as the log grows,
  * and a shorter range is sampled from the nearest checkpoint. Runs on the reader thread.
  */
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import type { FramedCloseUp } from "../../engine/story/close-up/read-close-up.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { ProgramStates } from "../timeline/program-states.ts";

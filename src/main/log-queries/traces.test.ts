@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import { required } from "../../shared/errors.ts";
 import { kindId, offsetOf, readUs, recordNodeWord } from "../../shared/events/event-record.ts";
 import { spanStatuses } from "../../shared/events/event-schema.ts";

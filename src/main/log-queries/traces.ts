@@ -1,7 +1,7 @@
 /** Lists request traces and reconstructs the spans and messages of one trace. Scans are bounded. */
 
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import type { spanView, traceSummary } from "../../application/contract/views.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
+import type { spanView, traceSummary } from "../../contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import { bodyOf, offsetsOf, readUs } from "../../shared/events/event-record.ts";
 import { spanStatuses } from "../../shared/events/event-schema.ts";

@@ -1,5 +1,5 @@
 /** Re-runs one or all branches of a session and reports a result for each. */
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { executorOptionsFor } from "../run/options.ts";
 import { correctionNotes } from "../run/parts.ts";

@@ -3,7 +3,7 @@
  * spent. The log links only messages and spans to a trace, so other work in the same handler step is attributed to the
  * request too. The scan is bounded.
  */
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import { offsetOf, offsetsOf, readUs } from "../../shared/events/event-record.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";

@@ -1,6 +1,6 @@
 /** Runs the seeds of a test on this thread, and repeats or saves the run that its report describes. Thread: main. */
 
-import { testVerdict } from "../../application/batch/test-verdict.ts";
+import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { AppliedFaults } from "../../engine/faults/applied-faults.ts";

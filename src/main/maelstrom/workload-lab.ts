@@ -1,7 +1,7 @@
 /** Builds the lab and the test for a Maelstrom workload from the options of `quorate test`. */
 
 import { stringify } from "yaml";
-import { testEventsMaxDefault, testSpec } from "../../application/batch/test-spec.ts";
+import { testEventsMaxDefault, testSpec } from "../../shared/batch/test-spec.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { prepareSearch, type SearchSetup } from "../../engine/search/search-setup.ts";
 import {

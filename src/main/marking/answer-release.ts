@@ -3,7 +3,7 @@
  * decided otherwise. Every feedback page and gradebook comment asks here.
  */
 import { formatDeadline, months } from "../../application/assignment/deadline.ts";
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import type { ClassResults } from "../../application/marking/class-results.ts";
 import { findMoodleExtension } from "../../application/marking/moodle-status.ts";
 import type { MarkingRecords } from "../../application/marking/records.ts";

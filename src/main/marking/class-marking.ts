@@ -10,7 +10,7 @@ import { originalCriteriaOf } from "../../application/assignment/key-criteria.ts
 import { isFinalResult, type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../../application/assignment/points.ts";
 import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
-import { isInPart, type Part } from "../../application/batch/part.ts";
+import { isInPart, type Part } from "../../shared/batch/part.ts";
 import { type ClassResults, deriveClassResults, studentLabel } from "../../application/marking/class-results.ts";
 import { withInherited } from "../../application/marking/course-class.ts";
 import { withDownloads } from "../../application/marking/downloads.ts";

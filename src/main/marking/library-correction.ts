@@ -9,8 +9,8 @@ import {
 import { listUnpublishedWithdrawals } from "../../application/assignment/correction/withdrawal.ts";
 import { reviseKey } from "../../application/assignment/lineage.ts";
 import { qualifiedQuestionId, questionsOf } from "../../application/assignment/questions.ts";
-import type { ReviewedLesson } from "../../application/contract/assignment-calls.ts";
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { ReviewedLesson } from "../../contract/assignment-calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import { isOptionalStage } from "../../application/lesson/exercise.ts";
 import { plainLine } from "../../application/lesson/text/lesson-text.ts";
 import { correctKey } from "../../application/marking/key-correction.ts";

@@ -10,7 +10,7 @@ import { type AssignmentKey, assignmentId } from "../../application/assignment/a
 import { compareKeys, type Relation } from "../../application/assignment/lineage.ts";
 import { isFinalResult, isTemporaryFlag } from "../../application/assignment/marked-hand-in.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import { deriveClassResults, studentLabel } from "../../application/marking/class-results.ts";
 import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";

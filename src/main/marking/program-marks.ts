@@ -14,8 +14,8 @@ import {
 import { isConclusive, type LevelVerdict, type ProgramVerdict } from "../../application/assignment/program-verdict.ts";
 import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import { assignCases } from "../../application/assignment/student.ts";
-import { testSpec } from "../../application/batch/test-spec.ts";
-import type { TestVerdict } from "../../application/batch/test-verdict.ts";
+import { testSpec } from "../../shared/batch/test-spec.ts";
+import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { inLanguage, programBlocksOf } from "../../application/lesson/exercise.ts";
 import { levelSpec } from "../../application/lesson/level.ts";
 import { storedLanguage } from "../../application/lesson/progress/action-log.ts";

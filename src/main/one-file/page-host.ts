@@ -1,6 +1,6 @@
 /** The host of the lab service in the one-file page. Runs on the worker that has the user's files. */
 
-import { pageLacks, replayLacks } from "../../application/contract/capabilities.ts";
+import { pageLacks, replayLacks } from "../../contract/capabilities.ts";
 import { answersOffMarker } from "../catalog/answer-policy.ts";
 import { replayPositionFile } from "../export/replay.ts";
 import { type FileContents, pagePath } from "../files/page-html.ts";

@@ -1,9 +1,9 @@
 /** Checks the text of the lab editor with its programs, which are partly on disk and partly unsaved. */
 
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import { labProblemsMax, type ProgramFile } from "../../application/contract/editor-calls.ts";
-import { checkLab } from "../../application/lab-editor/advice/check-lab.ts";
-import type { LabProblem } from "../../application/lab-editor/model.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
+import { labProblemsMax, type ProgramFile } from "../../contract/editor-calls.ts";
+import { checkLab } from "../../lab-editor/advice/check-lab.ts";
+import type { LabProblem } from "../../lab-editor/model.ts";
 import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import type { ServiceInfo } from "../../shared/lab/services.ts";

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { progressLimits } from "../../application/contract/progress-calls.ts";
+import { progressLimits } from "../../contract/progress-calls.ts";
 import { sessionLinkId } from "../../application/lesson/progress/action-log.ts";
 import { type Infer, labId, list, sessionId, text, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";

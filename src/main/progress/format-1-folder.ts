@@ -1,7 +1,7 @@
 /** The library's `.learners` folder, in which format 1 stored one file per learner. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { learnerId, type UnreadableFile } from "../../application/contract/progress-calls.ts";
+import { learnerId, type UnreadableFile } from "../../contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { removeSync } from "../files/held-file.ts";
 import type { Format1File } from "./format-1.ts";

@@ -2,7 +2,7 @@
 
 import { assignmentId } from "../../application/assignment/assignment.ts";
 import { studentSchema } from "../../application/assignment/hand-in.ts";
-import { hexId, lessonKey, people } from "../../application/contract/progress-calls.ts";
+import { hexId, lessonKey, people } from "../../contract/progress-calls.ts";
 import { lessonLimits } from "../../application/lesson/lesson.ts";
 import { type RecoveredRun, votes } from "../../application/lesson/progress/action-log.ts";
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";

@@ -2,7 +2,7 @@
  * The last hand-in that was saved of each work, within the caller's transaction. The table is created on first use
  * instead of by a migration, so that earlier releases can still share the library. Their deletes cascade to it.
  */
-import { type LearnerView, type SavedHandIn, savedHandIn } from "../../application/contract/progress-calls.ts";
+import { type LearnerView, type SavedHandIn, savedHandIn } from "../../contract/progress-calls.ts";
 import type { Database } from "../database/database.ts";
 import { findWork } from "./learner-tables.ts";
 

@@ -1,5 +1,5 @@
 /** Everything that is stored about one learner. This is the content of a progress file from format 2 on. Pure. */
-import { assignedWorkView, learnerView, lessonKey, progressLimits } from "../../application/contract/progress-calls.ts";
+import { assignedWorkView, learnerView, lessonKey, progressLimits } from "../../contract/progress-calls.ts";
 import { logLimits } from "../../application/lesson/progress/action-log.ts";
 import { type Infer, list, z } from "../../shared/encoding/schema.ts";
 import { logEntry, wallMs } from "./log-entries.ts";

@@ -10,7 +10,7 @@ import {
 	type LogKey,
 	learnerView,
 	progressLimits,
-} from "../../application/contract/progress-calls.ts";
+} from "../../contract/progress-calls.ts";
 import { hasFailingRequiredWork, hasFailingWork } from "../../application/lesson/exercise.ts";
 import { logLimits } from "../../application/lesson/progress/action-log.ts";
 import { foldLog } from "../../application/lesson/progress/lesson-work.ts";

@@ -2,7 +2,7 @@
  * The stored form of an action log: a set of timestamped entries, so that copies from several computers merge by union.
  * Pure.
  */
-import { hexId } from "../../application/contract/progress-calls.ts";
+import { hexId } from "../../contract/progress-calls.ts";
 import { codeDigest } from "../../application/lesson/exercise.ts";
 import {
 	type ActionLog,

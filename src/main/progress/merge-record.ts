@@ -1,7 +1,7 @@
 /** Merges a progress file into the database, within the caller's transaction. Never deletes work. */
 import { randomBytes } from "node:crypto";
 import { identityOf } from "../../application/assignment/student.ts";
-import type { LearnerView } from "../../application/contract/progress-calls.ts";
+import type { LearnerView } from "../../contract/progress-calls.ts";
 import { isProgramAction } from "../../application/lesson/progress/action-log.ts";
 import type { Database } from "../database/database.ts";
 import { listHandIns, mergeHandIns } from "./hand-in-table.ts";

@@ -1,5 +1,5 @@
 /** Reads and writes the file that moves a learner to another computer. See docs/reference/progress-format.md. */
-import { progressLimits } from "../../application/contract/progress-calls.ts";
+import { progressLimits } from "../../contract/progress-calls.ts";
 import { isStamped } from "../../application/lesson/editions/layout.ts";
 import {
 	type ActionLog,

@@ -1,7 +1,7 @@
 /** The short operations on a library's progress, one transaction each. Runs on a progress thread. */
 import { randomBytes } from "node:crypto";
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import type { LearnerView, LogKey } from "../../application/contract/progress-calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
+import type { LearnerView, LogKey } from "../../contract/progress-calls.ts";
 import type { Database } from "../database/database.ts";
 import { deleteFormat1File } from "./format-1-folder.ts";
 import { listHandIns, putHandIn } from "./hand-in-table.ts";

@@ -4,8 +4,8 @@
  */
 
 import { join } from "node:path";
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import { type LearnerView, progressLimits, type UnreadableFile } from "../../application/contract/progress-calls.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
+import { type LearnerView, progressLimits, type UnreadableFile } from "../../contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
 import { type ArchivedFile, type ArchiveSource, extractArchive, writeArchive } from "./archive-file.ts";

@@ -5,7 +5,7 @@
  */
 import type { HandInHeader } from "../../application/assignment/hand-in.ts";
 import { identityOf } from "../../application/assignment/student.ts";
-import { type LearnerView, normaliseNames } from "../../application/contract/progress-calls.ts";
+import { type LearnerView, normaliseNames } from "../../contract/progress-calls.ts";
 import type { ActionLog, LessonAction } from "../../application/lesson/progress/action-log.ts";
 import { compactLog, isEmptyInput } from "../../application/lesson/progress/lesson-work.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";

@@ -1,7 +1,7 @@
 /** Names the user's files in a session, which keeps them even after `rm`. */
 
-import { attachmentNameCharsMax, attachmentNamesMax } from "../../application/session/attachment-text.ts";
-import { attachmentSessionFormatVersion } from "../../application/session/session.ts";
+import { attachmentNameCharsMax, attachmentNamesMax } from "../../shared/session/attachment-text.ts";
+import { attachmentSessionFormatVersion } from "../../shared/session/session.ts";
 import { attachmentIdOf } from "../../shared/command/attachment-clause.ts";
 import { findAskedFile } from "../../shared/command/written-line.ts";
 import { oneLine } from "../../shared/events/preview.ts";

@@ -3,7 +3,7 @@
  * tracked: any other result depends on later events, so it is taken from the results of the finished run.
  */
 
-import type { RecordedCheckResult } from "../../application/session/session.ts";
+import type { RecordedCheckResult } from "../../shared/session/session.ts";
 import { type CheckFold, isUpperBound } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
 import type { EventObserver } from "../../core/log-sink.ts";

@@ -3,7 +3,7 @@
  * An unchanged part reproduces its events. Invariants have versions too, but they affect only the results of checks.
  */
 
-import type { SessionHeader } from "../../application/session/session.ts";
+import type { SessionHeader } from "../../shared/session/session.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import { collectInvariants } from "../../core/invariants.ts";
 import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";

@@ -1,6 +1,6 @@
 /** The capabilities that a host needs to simulate a plan. Viewing a recording needs none. */
-import type { Capability } from "../../application/contract/capabilities.ts";
-import { programNeeds } from "../../application/contract/material-needs.ts";
+import type { Capability } from "../../contract/capabilities.ts";
+import { programNeeds } from "../../contract/material-needs.ts";
 import { registry } from "../../os/registry.ts";
 import { parseLoggedRule } from "../../shared/command/logged-command.ts";
 import { isOneComputer } from "../../shared/plan/node-noun.ts";

@@ -3,7 +3,7 @@
  * Feed it the log once, in order; it then answers for any time up to there.
  */
 
-import type { SessionHead } from "../../application/session/session.ts";
+import type { SessionHead } from "../../shared/session/session.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { serviceTables } from "../../os/registry.ts";

@@ -6,7 +6,7 @@
 import { hash } from "node:crypto";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
-import type { SessionDetail } from "../../application/session/session.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import { withoutAttachmentId } from "../../shared/command/attachment-clause.ts";

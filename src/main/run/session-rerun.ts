@@ -1,6 +1,6 @@
 /** "Run again with this version": the lab, seed and commands of a saved branch, as the input of a new run. */
 
-import type { SessionDetail } from "../../application/session/session.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { compileLabText, recoverOverrides } from "../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../os/registry.ts";

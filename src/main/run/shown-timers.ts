@@ -1,5 +1,5 @@
 /** Selects the timer that the drawing shows at each node, from those that the services' profiles name. Pure. */
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import type { PendingTimer } from "../../core/executor.ts";
 import { namedNodesMax } from "../../drawing/topology/topology-model.ts";
 import { serviceProfiles } from "../../os/registry.ts";

@@ -1,5 +1,5 @@
 /** Tells the stories of a recorded branch, with the nodes' state from its rerun. */
-import { lessonTitleFile } from "../../application/session/session.ts";
+import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { EventSource } from "../../engine/story/recorded-log.ts";
 import type { StoryQuestion } from "../../engine/story/request-choice.ts";
 import { RunReading } from "../../engine/story/run-reading.ts";

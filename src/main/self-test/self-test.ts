@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { StepOutcome } from "../../application/contract/self-test.ts";
+import type { StepOutcome } from "../../contract/self-test.ts";
 import { errorSentences } from "../../shared/errors.ts";
 import { programFolder, programVersion } from "../files/program-folder.ts";
 import type { LabService } from "../lab-service/lab-service.ts";

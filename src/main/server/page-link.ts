@@ -8,7 +8,7 @@ import {
 	heartbeatIntervalMs,
 	isFinalClose,
 	ResumableStream,
-} from "../../application/contract/resumable-stream.ts";
+} from "../../contract/resumable-stream.ts";
 import type { Connection } from "../lab-service/connection/connection.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 

@@ -6,7 +6,7 @@ import {
 	type SessionFieldKey,
 	type SessionNote,
 	sessionLimits,
-} from "../../application/session/session.ts";
+} from "../../shared/session/session.ts";
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";

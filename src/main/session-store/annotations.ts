@@ -10,7 +10,7 @@ import {
 	type SessionFieldKey,
 	type SessionNote,
 	sessionLimits,
-} from "../../application/session/session.ts";
+} from "../../shared/session/session.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import type { Database, Row } from "../database/database.ts";

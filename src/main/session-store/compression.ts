@@ -6,7 +6,7 @@
  * the block. Words are little-endian.
  */
 import { constants as zlib, zstdCompressSync, zstdDecompressSync } from "node:zlib";
-import { sessionLimits } from "../../application/session/session.ts";
+import { sessionLimits } from "../../shared/session/session.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import { recordLengthWord } from "../../shared/events/event-record.ts";
 import { sha256 } from "../files/hash.ts";

@@ -2,7 +2,7 @@
  * Copies a run between sessions row by row, without unpacking blocks. Hash chains stay valid because they are rooted in
  * the run's header, lab and plan, not in the file. Notes, answers and fields get new ids.
  */
-import { sessionLimits } from "../../application/session/session.ts";
+import { sessionLimits } from "../../shared/session/session.ts";
 import type { Database, SqlValue } from "../database/database.ts";
 import { allBranches, insertBranch, lastInsertId, storedBranch } from "./rows.ts";
 

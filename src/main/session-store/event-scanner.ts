@@ -1,6 +1,6 @@
 /** Finds, checks and unpacks the event blocks of one run in an open session file, one part at a time. */
 
-import type { SessionDetail } from "../../application/session/session.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import type { QuorateError } from "../../shared/errors.ts";

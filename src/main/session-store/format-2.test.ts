@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DirectRecorder } from "../../../test/support/sessions/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
-import { personField } from "../../application/session/session.ts";
+import { personField } from "../../shared/session/session.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { Database } from "../database/database.ts";
 import { annotationsDigest } from "./annotations.ts";

@@ -5,7 +5,7 @@ import { zstdCompressSync } from "node:zlib";
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
-import { sessionDetails } from "../../application/session/session.ts";
+import { sessionDetails } from "../../shared/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { layoutOf } from "../../shared/events/event-record.ts";
 import { eventKinds } from "../../shared/events/event-schema.ts";

@@ -3,7 +3,7 @@
  * its deflated bytes once for all runs and branches.
  */
 import { LRUCache } from "lru-cache";
-import { sessionLimits } from "../../application/session/session.ts";
+import { sessionLimits } from "../../shared/session/session.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import {

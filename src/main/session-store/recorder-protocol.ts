@@ -4,7 +4,7 @@
  * message costs more than a copy.
  */
 
-import type { NoteChange } from "../../application/session/session.ts";
+import type { NoteChange } from "../../shared/session/session.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { BlockInput, CommandToRecord, RecordingEnd, RecordingTarget } from "./recording.ts";
 

@@ -4,7 +4,7 @@
  * buffers, so that the kernel never blocks on it.
  */
 import { type MessagePort, parentPort } from "node:worker_threads";
-import { sessionDetails } from "../../application/session/session.ts";
+import { sessionDetails } from "../../shared/session/session.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
 import { openSession } from "./reader.ts";
 import {

@@ -3,7 +3,7 @@
  * thread and the direct recorder.
  */
 
-import type { NoteChange } from "../../application/session/session.ts";
+import type { NoteChange } from "../../shared/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { packRecords } from "./compression.ts";
 import type { BlockInput, CommandToRecord, RecordingEnd, RecordingTarget } from "./recording.ts";

@@ -6,7 +6,7 @@
  * `storedBranch`. Functions that take a run convert it themselves.
  */
 
-import { type RecordedCommand, sessionLimits } from "../../application/session/session.ts";
+import { type RecordedCommand, sessionLimits } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { type CommandOrigin, commandOrigins } from "../../shared/events/event-schema.ts";
 import type { Database, Row } from "../database/database.ts";

@@ -8,7 +8,7 @@ import {
 	moduleSessionFormatVersion,
 	skipSessionFormatVersion,
 	spareSessionFormatVersion,
-} from "../../application/session/session.ts";
+} from "../../shared/session/session.ts";
 import { applicationIds } from "../../shared/text/file-kind.ts";
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */

@@ -21,7 +21,7 @@ import {
 	syntheticLog,
 	syntheticSession,
 } from "../../../test/support/sessions/synthetic-run.ts";
-import { sessionDetails, storedKinds } from "../../application/session/session.ts";
+import { sessionDetails, storedKinds } from "../../shared/session/session.ts";
 import { Database } from "../database/database.ts";
 import { openSession } from "./reader.ts";
 import type { RecordingTarget } from "./recording.ts";

@@ -3,7 +3,7 @@
  * without the command. The log is the only source of truth. Runs on the cluster thread.
  */
 
-import type { RecordedCommand } from "../../application/session/session.ts";
+import type { RecordedCommand } from "../../shared/session/session.ts";
 import type { RecordedCommand as GivenCommand } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { decode } from "../../shared/codec.ts";

@@ -1,5 +1,5 @@
 /** Turns the kernel's description of a message into the contract's. Pure. */
-import type { flightView } from "../../application/contract/views.ts";
+import type { flightView } from "../../contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import type { RenderState } from "./cluster-protocol.ts";
 

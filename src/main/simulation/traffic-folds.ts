@@ -1,6 +1,6 @@
 /** Creates the fold of flows and backlogs for live runs, readers and exports alike. */
 
-import type { SessionDetail } from "../../application/session/session.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { TrafficFold } from "../../shared/projection/traffic/traffic-fold.ts";

@@ -1,5 +1,5 @@
 /** Reads the timeline of states for an export or a report, in one pass over the log. An excerpt needs a second. */
-import { bandsMax } from "../../application/contract/timeline-views.ts";
+import { bandsMax } from "../../contract/timeline-views.ts";
 import { BandFold } from "../../drawing/bands.ts";
 import type { StateTimelineData } from "../../drawing/state-timeline/timeline-data.ts";
 import type { FramedCloseUp } from "../../engine/story/close-up/read-close-up.ts";

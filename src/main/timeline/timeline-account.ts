@@ -1,7 +1,7 @@
 /** The parts of a timeline that come from the account of a run: work, outages, failed checks and turning points. */
 
-import { timelineItemsMax } from "../../application/contract/timeline-views.ts";
-import { turningPointsMax } from "../../application/contract/turning-point-views.ts";
+import { timelineItemsMax } from "../../contract/timeline-views.ts";
+import { turningPointsMax } from "../../contract/turning-point-views.ts";
 import type {
 	StateTimelineData,
 	TimelinePoint,

@@ -3,10 +3,10 @@
  * rendering.
  */
 
-import type { CallRequest } from "../../application/contract/calls.ts";
-import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
-import { LabClient } from "../../application/contract/client.ts";
-import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
+import type { CallRequest } from "../../contract/calls.ts";
+import { describeUnmetNeeds } from "../../contract/capabilities.ts";
+import { LabClient } from "../../contract/client.ts";
+import type { OwnLabView } from "../../contract/own-lab-calls.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";
 import { connectToLab, isDesktop } from "../connection/transport.ts";
 import { findSearchLock, findSolverLock } from "../features/assignments/state/assignment-locks.ts";

@@ -1,5 +1,5 @@
 /** Imports a learner's archive, progress file or hand-in, and makes that learner current. */
-import { progressLimits } from "../../application/contract/progress-calls.ts";
+import { progressLimits } from "../../contract/progress-calls.ts";
 import type { Learners, WorkSource } from "../features/learners/state/learner.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import type { Route } from "../shell/route.ts";

@@ -4,8 +4,8 @@ import { type Assignment, editionOf, readAssignment } from "../../application/as
 import { formatDeadline } from "../../application/assignment/deadline.ts";
 import { compareAssignments, newerAssignment } from "../../application/assignment/lineage.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
-import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
-import { lessonNeeds } from "../../application/contract/material-needs.ts";
+import { describeUnmetNeeds } from "../../contract/capabilities.ts";
+import { lessonNeeds } from "../../contract/material-needs.ts";
 import type { CourseItem } from "../../application/course/course.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import type { ActionLog } from "../../application/lesson/progress/action-log.ts";

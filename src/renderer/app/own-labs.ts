@@ -1,6 +1,6 @@
 /** Uploads a user's lab files to the lab service and polls them for changes, if the browser allows it. No rendering. */
-import type { CallRequest } from "../../application/contract/calls.ts";
-import { type OwnLabView, ownLabBytesMax } from "../../application/contract/own-lab-calls.ts";
+import type { CallRequest } from "../../contract/calls.ts";
+import { type OwnLabView, ownLabBytesMax } from "../../contract/own-lab-calls.ts";
 import type { RunView } from "../state/contract-types.ts";
 import { reportRejection } from "../state/ignore-rejection.ts";
 import { strings } from "../strings.ts";

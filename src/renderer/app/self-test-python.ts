@@ -1,5 +1,5 @@
 /** The self-test's step for Python: runs two programs as the workbench does, and compares what they print. */
-import { readEventPage } from "../../application/contract/event-page.ts";
+import { readEventPage } from "../../contract/event-page.ts";
 import { errorSentences } from "../../shared/errors.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";

@@ -2,9 +2,9 @@
  * The window's steps of the self-test; src/main/self-test orders them and limits their time. They use the window's own
  * connection and screens, so they pass only if a user could do the same.
  */
-import { type Capability, describeUnmetNeeds } from "../../application/contract/capabilities.ts";
-import type { LabDocument } from "../../application/contract/editor-calls.ts";
-import { reasonCharsMax, type StepOutcome, type WindowTestStep } from "../../application/contract/self-test.ts";
+import { type Capability, describeUnmetNeeds } from "../../contract/capabilities.ts";
+import type { LabDocument } from "../../contract/editor-calls.ts";
+import { reasonCharsMax, type StepOutcome, type WindowTestStep } from "../../contract/self-test.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";
 import { defaultRunRequest } from "../features/start/state/default-run.ts";

@@ -2,14 +2,14 @@
  * The transport of a page that the web host serves. It replaces a socket that fails, and resumes the stream of frames
  * (`resumable-stream.ts`), so its callers notice only a delay.
  */
-import type { ByteTransport, Reachability } from "../../application/contract/client.ts";
+import type { ByteTransport, Reachability } from "../../contract/client.ts";
 import {
 	closeCodes,
 	heartbeatIntervalMs,
 	isFinalClose,
 	ResumableStream,
 	streamParameters,
-} from "../../application/contract/resumable-stream.ts";
+} from "../../contract/resumable-stream.ts";
 import { strings } from "../strings.ts";
 
 /** The waits before the first attempts. When all of these have failed, the host counts as unreachable. */

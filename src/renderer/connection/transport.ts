@@ -2,7 +2,7 @@
  * Byte transport to the lab service: the bridge of Electron or of the one-file page if present, otherwise a WebSocket
  * to the page's origin. Does not parse frames.
  */
-import type { ByteTransport } from "../../application/contract/client.ts";
+import type { ByteTransport } from "../../contract/client.ts";
 import type { PlatformLaunch } from "../../application/platform/scorm.ts";
 import { SocketTransport } from "./socket-transport.ts";
 

@@ -1,6 +1,6 @@
 /** Lets the user choose files or a folder: in the desktop's own dialog, or else in the browser's. */
 import { type ReactElement, useRef } from "react";
-import type { CallReply } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
 import type { AppController } from "../app/app-controller.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";

@@ -1,7 +1,7 @@
 /** Banners for the user's open lab files: offer to run the latest version, or list its errors. */
 import { Pencil, Play, X } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
+import type { OwnLabView } from "../../contract/own-lab-calls.ts";
 import { startAndDismissBanner } from "../app/own-labs.ts";
 import { defaultRunRequest } from "../features/start/state/default-run.ts";
 import { useStore } from "../state/store.ts";

@@ -1,5 +1,5 @@
 /** Hooks that ask what the lab service's host can do. */
-import { type Capability, describeUnmetNeeds } from "../../application/contract/capabilities.ts";
+import { type Capability, describeUnmetNeeds } from "../../contract/capabilities.ts";
 import { useStore } from "../state/store.ts";
 import { useApp } from "./context.ts";
 

@@ -1,6 +1,6 @@
 /** The part of `AppController` that its sub-controllers depend on. Types only. */
 
-import type { CallRequest } from "../../application/contract/calls.ts";
+import type { CallRequest } from "../../contract/calls.ts";
 import type { Learners } from "../features/learners/state/learner.ts";
 import type { ActionQueue } from "../features/run/state/commands/action-queue.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";

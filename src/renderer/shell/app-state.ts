@@ -1,12 +1,12 @@
 /** Top-level state of the window and its initial value. Pure. */
 
 import type { Assignment } from "../../application/assignment/assignment.ts";
-import type { CallReply } from "../../application/contract/calls.ts";
-import type { Capability } from "../../application/contract/capabilities.ts";
-import type { Reachability } from "../../application/contract/client.ts";
-import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
-import type { HandInView } from "../../application/contract/progress-calls.ts";
-import type { TeachingItem } from "../../application/contract/teaching-calls.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import type { Capability } from "../../contract/capabilities.ts";
+import type { Reachability } from "../../contract/client.ts";
+import type { OwnLabView } from "../../contract/own-lab-calls.ts";
+import type { HandInView } from "../../contract/progress-calls.ts";
+import type { TeachingItem } from "../../contract/teaching-calls.ts";
 import type { TaskEdits } from "../../application/design-task/task-edits.ts";
 import type { LessonPart } from "../../application/lesson/step-count.ts";
 import type { Point } from "../../drawing/geometry/points.ts";

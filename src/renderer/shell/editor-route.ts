@@ -1,5 +1,5 @@
 /** Identifies an open editor in a browser history entry. Pure. */
-import { draftId, editorCalls } from "../../application/contract/editor-calls.ts";
+import { draftId, editorCalls } from "../../contract/editor-calls.ts";
 import { type Infer, text, z } from "../../shared/encoding/schema.ts";
 
 const labSource = z.union([

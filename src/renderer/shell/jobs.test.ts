@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LabClient } from "../../application/contract/client.ts";
+import type { LabClient } from "../../contract/client.ts";
 import type { JobView } from "../state/contract-types.ts";
 import { Store } from "../state/store.ts";
 import type { AppState } from "./app-state.ts";

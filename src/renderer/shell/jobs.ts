@@ -1,6 +1,6 @@
 /** Starts and tracks long-running jobs of the lab service and saves their output files. No rendering. */
-import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
-import type { LabClient } from "../../application/contract/client.ts";
+import type { CallReply, CallRequest } from "../../contract/calls.ts";
+import type { LabClient } from "../../contract/client.ts";
 import type { JobView } from "../state/contract-types.ts";
 import type { Store } from "../state/store.ts";
 import type { AppState } from "./app-state.ts";

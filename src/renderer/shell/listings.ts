@@ -1,6 +1,6 @@
 /** Loads the lists of labs, lessons, sessions and runs from the lab service. No rendering. */
-import type { LabClient } from "../../application/contract/client.ts";
-import { builtInNeeds } from "../../application/contract/material-needs.ts";
+import type { LabClient } from "../../contract/client.ts";
+import { builtInNeeds } from "../../contract/material-needs.ts";
 import type { Store } from "../state/store.ts";
 import { userLanguage } from "../state/user-language.ts";
 import type { AppState } from "./app-state.ts";

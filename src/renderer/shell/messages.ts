@@ -1,6 +1,6 @@
 /** User notifications: notices, errors and inline rejections. No rendering. */
-import { errorStackCharsMax } from "../../application/contract/calls.ts";
-import type { LabClient } from "../../application/contract/client.ts";
+import { errorStackCharsMax } from "../../contract/calls.ts";
+import type { LabClient } from "../../contract/client.ts";
 import type { Point } from "../../drawing/geometry/points.ts";
 import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
 import { isBrief, type Notice, withNotice } from "../state/notices.ts";

@@ -1,5 +1,5 @@
 /** A location in the app, as stored in a browser history entry. Pure. */
-import { draftId } from "../../application/contract/editor-calls.ts";
+import { draftId } from "../../contract/editor-calls.ts";
 import { lessonOrigin } from "../../application/lesson-editor/lesson-document.ts";
 import { branchNumber, type Infer, sessionId, text, z } from "../../shared/encoding/schema.ts";
 import { editorRoute } from "./editor-route.ts";

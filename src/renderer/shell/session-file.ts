@@ -1,7 +1,7 @@
 /** Follows the file of the displayed session, and saves to it. No rendering. */
 
-import type { CallReply } from "../../application/contract/calls.ts";
-import { describeAttachments } from "../../application/session/attachment-text.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import { describeAttachments } from "../../shared/session/attachment-text.ts";
 import { SerialQueue } from "../../shared/serial-queue.ts";
 import type { NoteDrafts } from "../features/run/state/notes/note-drafts.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";

@@ -1,7 +1,7 @@
 /** Type aliases for the schemas of the lab service contract. */
-import type { CallReply } from "../../application/contract/calls.ts";
-import type { branchView, jobView, noteView, sessionView } from "../../application/contract/library-views.ts";
-import type { Push } from "../../application/contract/pushes.ts";
+import type { CallReply } from "../../contract/calls.ts";
+import type { branchView, jobView, noteView, sessionView } from "../../contract/library-views.ts";
+import type { Push } from "../../contract/pushes.ts";
 import type {
 	arrowView,
 	checkResultView,
@@ -11,7 +11,7 @@ import type {
 	spanView,
 	stateView,
 	traceSummary,
-} from "../../application/contract/views.ts";
+} from "../../contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 

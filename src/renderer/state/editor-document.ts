@@ -4,8 +4,8 @@
  */
 import { history, isolateHistory, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
 import { Compartment, EditorState, type Extension, type Transaction, type TransactionSpec } from "@codemirror/state";
-import type { TextChange } from "../../application/lab-editor/model.ts";
-import { toEditorText, toFileText } from "../../application/lab-editor/text/code-mirror-text.ts";
+import type { TextChange } from "../../lab-editor/model.ts";
+import { toEditorText, toFileText } from "../../lab-editor/text/code-mirror-text.ts";
 
 const undoStepsMin = 1_000;
 

@@ -1,7 +1,7 @@
 /** The services as the lab editor and the sweep's form need them. */
 
-import type { LabClient } from "../../application/contract/client.ts";
-import type { Catalogue } from "../../application/lab-editor/model.ts";
+import type { LabClient } from "../../contract/client.ts";
+import type { Catalogue } from "../../lab-editor/model.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 
 /** Settings and invariants are part of the services' code, which only the lab service loads. */

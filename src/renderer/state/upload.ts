@@ -1,7 +1,7 @@
 /** Uploads a user's file to the lab service in chunks, so that no frame exceeds the size limit. */
 
-import type { LabClient } from "../../application/contract/client.ts";
-import { uploadPartBytesMax } from "../../application/contract/file-calls.ts";
+import type { LabClient } from "../../contract/client.ts";
+import { uploadPartBytesMax } from "../../contract/file-calls.ts";
 import { ignoreRejection } from "./ignore-rejection.ts";
 
 /** @returns the id of the imported session */

@@ -1,6 +1,6 @@
 /** Brings a run to the state that a test declares, and shows it, without the clicks that a user needs for this. */
 import type { Page } from "playwright-core";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { defaultRunRequest, defaultSeed } from "../../../src/renderer/features/start/state/default-run.ts";
 import { type Route, startRoute } from "../../../src/renderer/shell/route.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";

@@ -1,6 +1,6 @@
 /** Drives the export dialog by the ids of the formats. */
 import type { Locator, Page } from "playwright-core";
-import type { ExportChoice } from "../../../src/application/session/export-formats.ts";
+import type { ExportChoice } from "../../../src/shared/session/export-formats.ts";
 
 export type DialogFormat = ExportChoice | "png-topology" | "png-timeline" | "pdf" | "gif" | "session";
 /** A page or a frame. */

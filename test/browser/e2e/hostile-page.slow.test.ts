@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { windowFrameBytesMax } from "../../../src/application/contract/limits.ts";
+import { windowFrameBytesMax } from "../../../src/contract/limits.ts";
 import { openBrowser } from "../../support/browser/browser.ts";
 import { CliProcess } from "../../support/hosts/cli-process.ts";
 import { WindowDriver } from "./window-driver.ts";

@@ -3,7 +3,7 @@ import { readdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { connectWithCookie } from "../../support/hosts/web-host-process.ts";
 import { eventually } from "./window-driver.ts";

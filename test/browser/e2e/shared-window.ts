@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { type MockInstance, vi } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { installCanvasRecorder } from "../../support/browser/canvas-recorder.ts";
 import { SharedHost } from "./shared-host.ts";
 import { type LabWindow, type OpenOptions, openWeb, viewport } from "./targets.ts";

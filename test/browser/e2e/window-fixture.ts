@@ -6,7 +6,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { type DeclaredRun, showSession, startDeclaredRun } from "./declared-run.ts";

@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from "vitest";
 import type { LoggedLesson } from "../../../src/application/assignment/answers.ts";
 import type { Assignment } from "../../../src/application/assignment/assignment.ts";
 import { assignCases } from "../../../src/application/assignment/student.ts";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
 import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";

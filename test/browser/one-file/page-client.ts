@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { LabClient } from "../../../src/application/contract/client.ts";
-import type { Push } from "../../../src/application/contract/pushes.ts";
+import { LabClient } from "../../../src/contract/client.ts";
+import type { Push } from "../../../src/contract/pushes.ts";
 import { readBarePage } from "../../../src/main/files/page-file.ts";
 import type { BrowserSession } from "../../support/browser/browser-session.ts";
 

@@ -2,8 +2,8 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
-import { exportFormats } from "../../../src/application/session/export-formats.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
+import { exportFormats } from "../../../src/shared/session/export-formats.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
 import { connectToPage, runJob, uploadSession } from "./page-client.ts";

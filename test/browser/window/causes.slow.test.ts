@@ -1,7 +1,7 @@
 /** The window's controllers on a real lab service: the causes of a failure, the run without one, and skipped faults. */
 import { beforeAll, expect, test, vi } from "vitest";
-import type { FailureCauses } from "../../../src/application/contract/cause-calls.ts";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { FailureCauses } from "../../../src/contract/cause-calls.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { Database } from "../../../src/main/database/database.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";

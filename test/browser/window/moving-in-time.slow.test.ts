@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import { untilState } from "../../support/browser/store-state.ts";

@@ -3,7 +3,7 @@
  * session.
  */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import type { StepReply } from "../../../src/application/contract/step-views.ts";
+import type { StepReply } from "../../../src/contract/step-views.ts";
 import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { shownUs } from "../../../src/renderer/features/run/state/run-state.ts";

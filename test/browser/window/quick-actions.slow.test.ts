@@ -1,7 +1,7 @@
 /** The window's controllers on a real lab service: actions in quick succession, Undo and Redo, and "What if?". */
 import * as fc from "fast-check";
 import { beforeAll, expect, test, vi } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import { nameBranch } from "../../../src/renderer/features/run/state/comparison/comparison-text.ts";
 import type { RunComparison } from "../../../src/renderer/features/run/state/comparison/run-comparison.ts";

@@ -1,6 +1,6 @@
 /** Random slider moves, rewinds and Undo, with run controllers and a real lab service, against a kernel of its own. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { Philox, wordToIntBelow } from "../../../src/core/random.ts";

@@ -1,7 +1,7 @@
 /** The self-test's step for Python, with the window's controllers on a real lab service. */
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { pageLacks } from "../../../src/application/contract/capabilities.ts";
-import type { StepOutcome } from "../../../src/application/contract/self-test.ts";
+import { pageLacks } from "../../../src/contract/capabilities.ts";
+import type { StepOutcome } from "../../../src/contract/self-test.ts";
 import type { HostCapabilities } from "../../../src/main/lab-service/transfers/host-capabilities.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import { performSelfTestStep } from "../../../src/renderer/app/self-test.ts";

@@ -1,6 +1,6 @@
 /** Undo and Redo of clicks with several commands, with run controllers and a real lab service. */
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { ActionQueue } from "../../../src/renderer/features/run/state/commands/action-queue.ts";
 import { ClickGroups } from "../../../src/renderer/features/run/state/commands/click-groups.ts";
 import { WhatIf } from "../../../src/renderer/features/run/state/comparison/what-if.ts";

@@ -1,7 +1,7 @@
 /** Only their owner can read new keys, marks, feedback and libraries. */
 import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { enterFolder, runCli } from "../../support/hosts/command-line.ts";
 import { startRequest, testLab } from "../../support/hosts/lab-window.ts";
 import { describeNeeding } from "../../support/system-needs.ts";

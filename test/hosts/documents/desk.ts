@@ -2,7 +2,7 @@
 import { copyFileSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { CallReply } from "../../../src/application/contract/calls.ts";
+import type { CallReply } from "../../../src/contract/calls.ts";
 import { Database } from "../../../src/main/database/database.ts";
 import { uploadFile } from "../../../src/renderer/state/upload.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exportFormats } from "../../../src/application/session/export-formats.ts";
+import { exportFormats } from "../../../src/shared/session/export-formats.ts";
 import { messagePort } from "../../../src/main/export/formats/pcapng.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 

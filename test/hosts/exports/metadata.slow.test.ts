@@ -6,7 +6,7 @@ import {
 	type ExportMetadata,
 	formatMetadataLine,
 	serialiseMetadataAscii,
-} from "../../../src/application/session/export-metadata.ts";
+} from "../../../src/shared/session/export-metadata.ts";
 import {
 	type ExportFilter,
 	type ExportFormat,

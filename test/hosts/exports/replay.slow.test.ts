@@ -2,10 +2,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { builtInNeeds, lessonNeeds } from "../../../src/application/contract/material-needs.ts";
+import { builtInNeeds, lessonNeeds } from "../../../src/contract/material-needs.ts";
 import { courseJson } from "../../../src/application/course/course.ts";
-import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
-import { personField } from "../../../src/application/session/session.ts";
+import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
+import { personField } from "../../../src/shared/session/session.ts";
 import { compile } from "../../../src/engine/run/lab-text.ts";
 import { labIds, readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { makeReplay } from "../../../src/main/export/replay.ts";

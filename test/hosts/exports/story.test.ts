@@ -5,8 +5,8 @@ import {
 	type ExplainedFailure,
 	type Explanation,
 	noFaultFindings,
-} from "../../../src/application/batch/explanation.ts";
-import { lessonTitleFile } from "../../../src/application/session/session.ts";
+} from "../../../src/shared/batch/explanation.ts";
+import { lessonTitleFile } from "../../../src/shared/session/session.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { withStories } from "../../../src/main/batch/why/failure-stories.ts";
 import { findStory } from "../../../src/main/cli/sessions/export-story.ts";

@@ -1,6 +1,6 @@
 /** The report says what the student did, and what it did to the cluster. */
 import { afterAll, expect, test } from "vitest";
-import { type ExplainedFailure, noFaultFindings } from "../../../src/application/batch/explanation.ts";
+import { type ExplainedFailure, noFaultFindings } from "../../../src/shared/batch/explanation.ts";
 import { fixOf } from "../../../src/engine/why/fix.ts";
 import { labChanges } from "../../../src/engine/why/lab-changes.ts";
 import { suspectsOf } from "../../../src/engine/why/saved-run.ts";

@@ -1,7 +1,7 @@
 /** Program messages share one name. Every query, export and check presents them by their type instead. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type PagedEvent, readEventPage } from "../../../src/application/contract/event-page.ts";
-import { exportFormats } from "../../../src/application/session/export-formats.ts";
+import { type PagedEvent, readEventPage } from "../../../src/contract/event-page.ts";
+import { exportFormats } from "../../../src/shared/session/export-formats.ts";
 import {
 	LogReader,
 	type QueryName,

@@ -1,6 +1,6 @@
 /** Lines with a leader, a duration, a repetition or a trigger in sessions, through the lab service. */
 import { afterAll, expect, test } from "vitest";
-import { readEventPage } from "../../../src/application/contract/event-page.ts";
+import { readEventPage } from "../../../src/contract/event-page.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
 

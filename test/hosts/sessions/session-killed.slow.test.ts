@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { RecordedCommand } from "../../../src/application/session/session.ts";
+import type { RecordedCommand } from "../../../src/shared/session/session.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";

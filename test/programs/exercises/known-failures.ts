@@ -4,8 +4,8 @@
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { type Level, levelSpec } from "../../../src/application/lesson/level.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import { prepareSearch, type SearchSetup } from "../../../src/engine/search/search-setup.ts";

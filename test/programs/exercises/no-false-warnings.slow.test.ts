@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
+import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
 import { findWarnings } from "../../../src/application/program-check/warnings.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";

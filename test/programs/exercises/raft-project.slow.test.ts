@@ -1,6 +1,6 @@
 /** The stages of the Raft project, and its reports and drawing, compared with the run's messages and crashes. */
 import { describe, expect, test } from "vitest";
-import { labSearchSpec, testSpec } from "../../../src/application/batch/test-spec.ts";
+import { labSearchSpec, testSpec } from "../../../src/shared/batch/test-spec.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";

@@ -1,6 +1,6 @@
 /** The evidence of a failed test: a run with only the needed faults, and what programs read after a restart. */
 import { expect, test } from "vitest";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { AppliedFaults } from "../../../src/engine/faults/applied-faults.ts";
 import { compile, type LabText } from "../../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import type { TestVerdict } from "../../../src/application/batch/test-verdict.ts";
+import type { TestVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { readLabFile } from "../../../src/main/catalog/lab-catalog.ts";
 import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";

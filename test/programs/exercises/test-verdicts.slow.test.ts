@@ -4,8 +4,8 @@
  */
 
 import { expect, onTestFinished, test, vi } from "vitest";
-import { labSearchSpec, testSpec } from "../../../src/application/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import { labSearchSpec, testSpec } from "../../../src/shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { sandboxEngine } from "../../../src/core/sandbox/sandbox-engine.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";

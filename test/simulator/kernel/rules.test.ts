@@ -2,7 +2,7 @@
  * Roles, durations, repetitions and triggers on the real kernel. determinism.test.ts covers windows, steps and replays.
  */
 import { describe, expect, test } from "vitest";
-import type { RecordedCommand } from "../../../src/application/session/session.ts";
+import type { RecordedCommand } from "../../../src/shared/session/session.ts";
 import { ClockHistory } from "../../../src/core/clock-history.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";

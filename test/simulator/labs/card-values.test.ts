@@ -1,7 +1,7 @@
 /** A lab's `card` section: where its values and its suggestion apply, and all that it leaves alone. */
 import { expect, test } from "vitest";
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
 import { recoverOverrides } from "../../../src/engine/run/recover-overrides.ts";
 import { completePlan } from "../../../src/main/run/complete-plan.ts";
 import { runArguments } from "../../../src/main/run/run-arguments.ts";

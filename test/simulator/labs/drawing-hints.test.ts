@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { embedLabs } from "../../../src/main/assignment/new-assignment.ts";
 import { identifyBatch } from "../../../src/main/batch/identity.ts";

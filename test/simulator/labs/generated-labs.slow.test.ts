@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
+import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
 import { generateLab, startCount } from "../../support/generated-labs/generated-lab.ts";
 import { nameOfItem, paletteItems } from "../../support/generated-labs/random-parts.ts";
 

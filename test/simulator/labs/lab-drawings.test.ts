@@ -2,8 +2,8 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Outline } from "../../../src/application/lab-editor/model.ts";
-import { readOutline } from "../../../src/application/lab-editor/outline.ts";
+import type { Outline } from "../../../src/lab-editor/model.ts";
+import { readOutline } from "../../../src/lab-editor/outline.ts";
 import { type Box, boundingBox, boxAround, overlapArea, type Size } from "../../../src/drawing/geometry/boxes.ts";
 import { distance, interpolate, type Point, pointAlong } from "../../../src/drawing/geometry/points.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";

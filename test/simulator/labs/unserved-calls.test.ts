@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry, serviceProfiles } from "../../../src/os/registry.ts";
 import { assessSituation } from "../../../src/renderer/features/run/status/situation.ts";

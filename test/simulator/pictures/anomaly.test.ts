@@ -1,7 +1,7 @@
 /** The picture of random anomalies, read from its SVG: it is legible, and it shows what the anomaly says. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { anomalyView } from "../../../src/application/contract/anomaly-view.ts";
+import { anomalyView } from "../../../src/contract/anomaly-view.ts";
 import { layOutAnomaly } from "../../../src/drawing/anomaly-layout.ts";
 import { paintAnomaly } from "../../../src/drawing/anomaly-paint.ts";
 import { anomalySvg } from "../../../src/drawing/anomaly-svg.ts";

@@ -4,7 +4,7 @@
  */
 
 import { vi } from "vitest";
-import type { CallReply } from "../../../src/application/contract/calls.ts";
+import type { CallReply } from "../../../src/contract/calls.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import type { NodeStatus } from "../../../src/core/kernel/node-state.ts";
 import { Kernel } from "../../../src/core/kernel.ts";

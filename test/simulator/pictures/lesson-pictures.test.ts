@@ -1,7 +1,7 @@
 /** Compares what lessons draw from the event log with the state inside the services, in real runs. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { PagedEvent } from "../../../src/application/contract/event-page.ts";
+import type { PagedEvent } from "../../../src/contract/event-page.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { drawLessonTimeline } from "../../../src/drawing/event-timeline/lesson-timeline.ts";

@@ -1,8 +1,8 @@
 /** The status sentence and the causes, for short runs of real labs and given answers of `quorate why`. */
 
 import { expect, test, vi } from "vitest";
-import type { Step } from "../../../src/application/batch/explanation.ts";
-import type { FailureCauses } from "../../../src/application/contract/cause-calls.ts";
+import type { Step } from "../../../src/shared/batch/explanation.ts";
+import type { FailureCauses } from "../../../src/contract/cause-calls.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { listFaultSections } from "../../../src/renderer/features/run/panels/overview/fault-sections.ts";

@@ -1,8 +1,8 @@
 /** The faults that a search lists are checked with ordinary runs, which know nothing of the search. */
 
 import { expect, test } from "vitest";
-import { causeLines, causeNotes } from "../../../src/application/batch/cause-text.ts";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { causeLines, causeNotes } from "../../../src/shared/batch/cause-text.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { labOverridesOf, prepareSearch } from "../../../src/engine/search/search-setup.ts";

@@ -1,7 +1,7 @@
 /** A search keeps to its limits when it draws, shrinks and rounds, and a test draws what the first release drew. */
 
 import { expect, test } from "vitest";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { type Fault, parseFault, toWrittenFault } from "../../../src/engine/faults/fault.ts";
 import { timeLimitsOf } from "../../../src/engine/faults/limits.ts";

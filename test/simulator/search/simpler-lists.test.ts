@@ -1,7 +1,7 @@
 /** The pauses that a search tries in place of many message faults. */
 
 import { expect, test } from "vitest";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { parseFault } from "../../../src/engine/faults/fault.ts";
 import { simplerLists } from "../../../src/engine/search/search-cause.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";

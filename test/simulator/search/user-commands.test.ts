@@ -1,7 +1,7 @@
 /** A report tells the commands of `--at` from those of the lab or level. */
 
 import { expect, test } from "vitest";
-import { causeLines, failureHeadline } from "../../../src/application/batch/cause-text.ts";
+import { causeLines, failureHeadline } from "../../../src/shared/batch/cause-text.ts";
 import { levelSpec } from "../../../src/application/lesson/level.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";

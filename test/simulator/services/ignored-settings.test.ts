@@ -1,6 +1,6 @@
 /** A setting that the chosen algorithm ignores causes a warning. */
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { labText } from "../../support/runs/lab-run.ts";

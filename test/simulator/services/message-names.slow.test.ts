@@ -1,7 +1,7 @@
 /** Messages are sent as positional lists, so each service's definition must name every part of every message. */
 
 import { expect, test } from "vitest";
-import { messageShapes } from "../../../src/application/contract/views.ts";
+import { messageShapes } from "../../../src/contract/views.ts";
 import { messageShapesOf } from "../../../src/engine/services/message-shapes.ts";
 import { acceptedShape, encodeAccepted } from "../../../src/os/commit/acceptor.ts";
 import { electionBodies } from "../../../src/os/elections/elections.ts";

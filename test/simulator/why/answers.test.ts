@@ -1,6 +1,6 @@
 /** Each kind of answer of `quorate why`, on a run whose cause is known. */
 import { describe, expect, test } from "vitest";
-import { answerOf } from "../../../src/application/batch/explanation.ts";
+import { answerOf } from "../../../src/shared/batch/explanation.ts";
 import { explanationHeading } from "../../../src/engine/why/explanation-text.ts";
 import { sample } from "../../support/depth.ts";
 import { labText } from "../../support/runs/lab-run.ts";

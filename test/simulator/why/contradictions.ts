@@ -2,7 +2,7 @@
  * Compares each story of a run with its blame, and both with runs of its own that have fewer faults. It reads the
  * answers as a user does, and shares no code with the experiments.
  */
-import type { ExplainedFailure, ExplainedFault } from "../../../src/application/batch/explanation.ts";
+import type { ExplainedFailure, ExplainedFault } from "../../../src/shared/batch/explanation.ts";
 import { reasonText, type Story, type StoryArrow } from "../../../src/shared/story/story.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { type Fault, faultName, type Played, play, type Schedule } from "./overlapping-runs.ts";

@@ -1,7 +1,7 @@
 /** Explains a run on the test's own thread, without a session file. */
 
 import { readFileSync } from "node:fs";
-import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/application/batch/explanation.ts";
+import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/shared/batch/explanation.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";

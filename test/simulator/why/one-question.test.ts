@@ -1,6 +1,6 @@
 /** With several faults, each answer is about one witness, which its story draws. */
 import { expect, test } from "vitest";
-import type { ExplainedFailure } from "../../../src/application/batch/explanation.ts";
+import type { ExplainedFailure } from "../../../src/shared/batch/explanation.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
 import { questionOf } from "../../../src/engine/why/failure-story.ts";
 import { labText } from "../../support/runs/lab-run.ts";

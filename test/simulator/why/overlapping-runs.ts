@@ -1,6 +1,6 @@
 /** Runs with two or three overlapping faults, as a student gives them. */
 import * as fc from "fast-check";
-import type { ExplainedFailure } from "../../../src/application/batch/explanation.ts";
+import type { ExplainedFailure } from "../../../src/shared/batch/explanation.ts";
 import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";

@@ -1,6 +1,6 @@
 /** The longer timeouts and other choices that `quorate why` tries for the services on a failure's path. */
 import { describe, expect, test } from "vitest";
-import type { Explanation } from "../../../src/application/batch/explanation.ts";
+import type { Explanation } from "../../../src/shared/batch/explanation.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import { configWithDefaults, instancesOf } from "../../../src/engine/services/unsafe-settings.ts";
 import { Explainer } from "../../../src/engine/why/explainer.ts";

@@ -1,6 +1,6 @@
 /** Triggers and `leader of` stay rules in the experiments of `quorate why`. */
 import { describe, expect, test } from "vitest";
-import type { ExplainedFault } from "../../../src/application/batch/explanation.ts";
+import type { ExplainedFault } from "../../../src/shared/batch/explanation.ts";
 import { omitFault } from "../../../src/engine/faults/omitted-faults.ts";
 import type { ObservedRun } from "../../../src/engine/why/observed-run.ts";
 import { toCausesView } from "../../../src/main/batch/why/shown-failures.ts";

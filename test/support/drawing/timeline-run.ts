@@ -1,7 +1,7 @@
 /** A run that is recorded step by step, with the timelines that the window and an export get from it. */
 import { onTestFinished } from "vitest";
-import { timelineReply } from "../../../src/application/contract/timeline-views.ts";
-import type { SessionDetail } from "../../../src/application/session/session.ts";
+import { timelineReply } from "../../../src/contract/timeline-views.ts";
+import type { SessionDetail } from "../../../src/shared/session/session.ts";
 import type { StateTimelineData, TimeSpan } from "../../../src/drawing/state-timeline/timeline-data.ts";
 import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
 import type { LogLocation } from "../../../src/main/session-store/log-location.ts";

@@ -5,7 +5,7 @@ import type {
 	SessionBranch,
 	SessionHead,
 	SessionNote,
-} from "../../../src/application/session/session.ts";
+} from "../../../src/shared/session/session.ts";
 import type { EventLog } from "../../../src/core/event-log.ts";
 import type { ExportSource } from "../../../src/main/export/export.ts";
 import type { EventQuery, StoredEvent } from "../../../src/main/session-store/reader.ts";

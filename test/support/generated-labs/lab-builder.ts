@@ -1,8 +1,8 @@
 /** A lab's text that only accepts the edits with which it still compiles. */
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import type { LabEdit, Outline } from "../../../src/application/lab-editor/model.ts";
-import { starterPath, starterSource } from "../../../src/application/lab-editor/palette/program-template.ts";
-import type { LabTemplate } from "../../../src/application/lab-editor/palette/templates.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import type { LabEdit, Outline } from "../../../src/lab-editor/model.ts";
+import { starterPath, starterSource } from "../../../src/lab-editor/palette/program-template.ts";
+import type { LabTemplate } from "../../../src/lab-editor/palette/templates.ts";
 import { LabProblemsError } from "../../../src/shared/lab/problems.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { attachFiles, type SourceFiles } from "../../../src/shared/program/attached-files.ts";

@@ -3,7 +3,7 @@ import {
 	type FaultOffer,
 	faultOffers,
 	flattenOffers,
-} from "../../../src/application/lab-editor/scenario/fault-offers.ts";
+} from "../../../src/lab-editor/scenario/fault-offers.ts";
 import type { Choices } from "../../../src/engine/faults/choices.ts";
 import { descriptors } from "../../../src/shared/command/command.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";

@@ -1,5 +1,5 @@
 /** Random values for the fields of the editor's forms. Numbers stay near their defaults, so that most labs still work. */
-import type { LabEdit, Outline } from "../../../src/application/lab-editor/model.ts";
+import type { LabEdit, Outline } from "../../../src/lab-editor/model.ts";
 import type { Choices } from "../../../src/engine/faults/choices.ts";
 import type { PlainValue } from "../../../src/shared/codec.ts";
 import type { Setting } from "../../../src/shared/lab/settings.ts";

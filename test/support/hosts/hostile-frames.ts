@@ -4,7 +4,7 @@
  */
 import * as fc from "fast-check";
 import type { z } from "zod";
-import { type CallName, callNames, calls } from "../../../src/application/contract/calls.ts";
+import { type CallName, callNames, calls } from "../../../src/contract/calls.ts";
 import { encode, type PlainValue } from "../../../src/shared/codec.ts";
 
 /** Candidate strings: existing and unknown IDs and names, commands, filters and edge cases. */

@@ -4,9 +4,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { CallReply, CallRequest } from "../../../src/application/contract/calls.ts";
-import { type ByteTransport, LabClient } from "../../../src/application/contract/client.ts";
-import type { Push, PushName } from "../../../src/application/contract/pushes.ts";
+import type { CallReply, CallRequest } from "../../../src/contract/calls.ts";
+import { type ByteTransport, LabClient } from "../../../src/contract/client.ts";
+import type { Push, PushName } from "../../../src/contract/pushes.ts";
 import { LabService, type LabServiceOptions } from "../../../src/main/lab-service/lab-service.ts";
 import type { HostCapabilities } from "../../../src/main/lab-service/transfers/host-capabilities.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";

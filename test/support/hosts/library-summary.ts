@@ -3,7 +3,7 @@
  * summaries are stored next to the libraries that a release wrote.
  */
 import { createHash } from "node:crypto";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 
 const sha256 = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");
 

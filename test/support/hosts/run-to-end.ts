@@ -1,8 +1,8 @@
 /** Runs a lab to its end through a lab service, and reads its whole event log. */
 import { expect } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
-import { type EventPage, type PagedEvent, readEventPage } from "../../../src/application/contract/event-page.ts";
-import type { Push } from "../../../src/application/contract/pushes.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
+import { type EventPage, type PagedEvent, readEventPage } from "../../../src/contract/event-page.ts";
+import type { Push } from "../../../src/contract/pushes.ts";
 import { nextPush, startRequest } from "./lab-window.ts";
 
 export type RunView = Push<"run">["run"];

@@ -1,6 +1,6 @@
 /** One lab service for a whole test file, because starting its threads costs more than most tests. */
 import { afterAll, afterEach, beforeAll, beforeEach } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { type TestLab, testLab } from "./lab-window.ts";
 
 /**

@@ -5,7 +5,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
 import { type ClientOptions, WebSocket } from "ws";
-import { LabClient } from "../../../src/application/contract/client.ts";
+import { LabClient } from "../../../src/contract/client.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 
 /** Logs in with the single-use URL that the host printed, and connects a client. */

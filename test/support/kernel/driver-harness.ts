@@ -1,6 +1,6 @@
 /** Test harness for `RunDriver`: a fake wall clock, an in-memory recorder, and a log of the driver's messages. */
 
-import type { RecordedCommand as StoredCommand } from "../../../src/application/session/session.ts";
+import type { RecordedCommand as StoredCommand } from "../../../src/shared/session/session.ts";
 import type { Executor } from "../../../src/core/executor.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";

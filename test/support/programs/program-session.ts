@@ -3,7 +3,7 @@
  * keeps tests fast.
  */
 
-import type { SessionDetail } from "../../../src/application/session/session.ts";
+import type { SessionDetail } from "../../../src/shared/session/session.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";

@@ -1,5 +1,5 @@
 /** Records a run of real programs, and asks for the lines of its steps as the window does. */
-import type { StepPlace } from "../../../src/application/contract/line-views.ts";
+import type { StepPlace } from "../../../src/contract/line-views.ts";
 import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
 import type { ScanContext } from "../../../src/main/log-queries/sliced-scan.ts";
 import { ProgramLines } from "../../../src/main/log-queries/steps/program-lines.ts";

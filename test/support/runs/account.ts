@@ -1,6 +1,6 @@
 /** The account of a run as text. */
 
-import type { RecordedCheckResult } from "../../../src/application/session/session.ts";
+import type { RecordedCheckResult } from "../../../src/shared/session/session.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";

@@ -1,6 +1,6 @@
 /** Records short sessions, by default of the `ping` lab, optionally with a falsified header or check result. */
 
-import type { RecordedCheckResult, SessionDetail, SessionHeader } from "../../../src/application/session/session.ts";
+import type { RecordedCheckResult, SessionDetail, SessionHeader } from "../../../src/shared/session/session.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";

@@ -1,6 +1,6 @@
 /** Records synthetic runs into sessions, and keeps a copy of every event for comparison. */
 import { expect } from "vitest";
-import type { RecordedCommand, SessionDetail } from "../../../src/application/session/session.ts";
+import type { RecordedCommand, SessionDetail } from "../../../src/shared/session/session.ts";
 import type { EventLog } from "../../../src/core/event-log.ts";
 import { type EventQuery, openSession, type Session } from "../../../src/main/session-store/reader.ts";
 import type { SessionRecorder } from "../../../src/main/session-store/recording.ts";

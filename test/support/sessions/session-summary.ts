@@ -3,7 +3,7 @@
  * format version.
  */
 import { createHash } from "node:crypto";
-import { personField } from "../../../src/application/session/session.ts";
+import { personField } from "../../../src/shared/session/session.ts";
 import { openSession, type Session } from "../../../src/main/session-store/reader.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";
 

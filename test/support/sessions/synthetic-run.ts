@@ -3,7 +3,7 @@
  * `EventLog`, but runs no kernel or network model.
  */
 
-import type { RecordedCommand, SessionDetail } from "../../../src/application/session/session.ts";
+import type { RecordedCommand, SessionDetail } from "../../../src/shared/session/session.ts";
 import { digestHeader, EventLog } from "../../../src/core/event-log.ts";
 import { Philox } from "../../../src/core/random.ts";
 import type { NewSession } from "../../../src/main/session-store/recording.ts";

@@ -4,7 +4,7 @@
  */
 import { renameSync } from "node:fs";
 import { handInField } from "../../../src/application/assignment/hand-in.ts";
-import type { RecordedCommand, SessionHeader } from "../../../src/application/session/session.ts";
+import type { RecordedCommand, SessionHeader } from "../../../src/shared/session/session.ts";
 import { blockEvents } from "../../../src/core/log-sink.ts";
 import { Database } from "../../../src/main/database/database.ts";
 import { packRecords } from "../../../src/main/session-store/compression.ts";

@@ -1,5 +1,5 @@
 /** The lab that the reader of docs/teachers/own-lab.md builds in the editor. */
-import { newLabText } from "../../../src/application/lab-editor/palette/templates.ts";
+import { newLabText } from "../../../src/lab-editor/palette/templates.ts";
 import { edit, outlineOf, templateText } from "../../teaching/lab-editor/editing.ts";
 
 export function tutorialLab(serverCount: number): string {

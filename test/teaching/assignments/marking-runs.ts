@@ -1,6 +1,6 @@
 /** Lists the runs with which a program is marked, so that two releases can be compared. */
 
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { labWithCode } from "../../../src/engine/program-test/lab-with-code.ts";
 import { type CodeToTest, testOverrides } from "../../../src/engine/program-test/program-tests.ts";
 import { executeInline, type RunSequence } from "../../../src/engine/run/headless-run.ts";

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { defaultPublication, type Publication } from "../../../src/application/course/publication.ts";
 import { installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type CorrectionChoices, noChoices } from "../../../src/application/assignment/correction/correction.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { defaultPublication } from "../../../src/application/course/publication.ts";
 import { shiftDate } from "../../../src/main/assignment/local-dates.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
-import { testVerdict } from "../../../src/application/batch/test-verdict.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
+import { testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";

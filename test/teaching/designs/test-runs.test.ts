@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { testSpec } from "../../../src/application/batch/test-spec.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import type { LabEdit, PartKind } from "../../../src/application/lab-editor/model.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import type { LabEdit, PartKind } from "../../../src/lab-editor/model.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { EventList } from "../../support/kernel/event-list.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";

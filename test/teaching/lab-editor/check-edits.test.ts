@@ -8,8 +8,8 @@ import {
 	fixValueEdits,
 	inlineParameterEdits,
 	makeParameterEdits,
-} from "../../../src/application/lab-editor/edits/parameter-edits.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+} from "../../../src/lab-editor/edits/parameter-edits.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
 import { followSentences } from "../../../src/renderer/features/lab-editor/state/follow-sentences.ts";
 import { formatCheckForm, readCheckForm } from "../../../src/shared/check/check-form.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";

@@ -1,9 +1,9 @@
 /** Servers that join a cluster, or leave it, after its faults and checks were written. */
 import { expect, test } from "vitest";
-import { findMissingTarget } from "../../../src/application/lab-editor/advice/orphans.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
-import { editsFor } from "../../../src/application/lab-editor/scenario/track-edits.ts";
+import { findMissingTarget } from "../../../src/lab-editor/advice/orphans.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
+import { rawAt } from "../../../src/lab-editor/raw-data.ts";
+import { editsFor } from "../../../src/lab-editor/scenario/track-edits.ts";
 import { rowLabel } from "../../../src/renderer/features/lab-editor/scenario/row-wording.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf } from "./editing.ts";

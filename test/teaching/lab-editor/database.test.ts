@@ -1,11 +1,11 @@
 /** Building with the database that has a primary: its shards, its leaders, and the services that can use it. */
 import { describe, expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { findNextSteps } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import { sharedClusters } from "../../../src/application/lab-editor/forms/part-facts.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { offeredMeasures } from "../../../src/application/lab-editor/offered-measures.ts";
-import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { findNextSteps } from "../../../src/lab-editor/advice/next-steps.ts";
+import { sharedClusters } from "../../../src/lab-editor/forms/part-facts.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
+import { offeredMeasures } from "../../../src/lab-editor/offered-measures.ts";
+import { rawAt } from "../../../src/lab-editor/raw-data.ts";
 import { readServerConfig } from "../../../src/os/database/config.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { formatCheckForm } from "../../../src/shared/check/check-form.ts";

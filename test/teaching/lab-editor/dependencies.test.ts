@@ -1,10 +1,10 @@
 /** Building a site whose web servers use backends, a cache and a queue, without typing a node's name. */
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { findNextSteps } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { findNextSteps } from "../../../src/lab-editor/advice/next-steps.ts";
+import { fieldGroups } from "../../../src/lab-editor/forms/fields.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
+import { rawAt } from "../../../src/lab-editor/raw-data.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf, templateText } from "./editing.ts";

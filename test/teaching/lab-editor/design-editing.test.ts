@@ -1,10 +1,10 @@
 /** The lab editor within the rules of a design task. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { linkableTo, proposeLinks } from "../../../src/application/lab-editor/edits/design-edits.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { mapsAt, rawAt } from "../../../src/application/lab-editor/raw-data.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { linkableTo, proposeLinks } from "../../../src/lab-editor/edits/design-edits.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
+import { mapsAt, rawAt } from "../../../src/lab-editor/raw-data.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { placeFinderOf } from "../../../src/renderer/features/lab-editor/plan-moves.ts";
 import { buildScene } from "../../../src/renderer/features/lab-editor/plan-scene.ts";

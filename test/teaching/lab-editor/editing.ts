@@ -1,10 +1,10 @@
 /** Applies the lab editor's edits with the real service catalogue. */
 
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import type { Catalogue, LabEdit, Outline } from "../../../src/application/lab-editor/model.ts";
-import { readOutline } from "../../../src/application/lab-editor/outline.ts";
-import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
-import { readyPartsOf } from "../../../src/application/lab-editor/recipes/ready-parts.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import type { Catalogue, LabEdit, Outline } from "../../../src/lab-editor/model.ts";
+import { readOutline } from "../../../src/lab-editor/outline.ts";
+import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
+import { readyPartsOf } from "../../../src/lab-editor/recipes/ready-parts.ts";
 import { registry } from "../../../src/os/registry.ts";
 
 export const catalogue: Catalogue = [...registry.values()].map(({ invariants = [], ...service }) => ({

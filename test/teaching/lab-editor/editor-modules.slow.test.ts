@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { windowFrameBytesMax } from "../../../src/application/contract/limits.ts";
+import { windowFrameBytesMax } from "../../../src/contract/limits.ts";
 import { sha256Hex } from "../../../src/main/files/hash.ts";
 import type {
 	EditorController,

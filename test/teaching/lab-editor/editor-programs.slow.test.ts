@@ -6,8 +6,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import type { CallRequest } from "../../../src/application/contract/calls.ts";
-import { starterSource } from "../../../src/application/lab-editor/palette/program-template.ts";
+import type { CallRequest } from "../../../src/contract/calls.ts";
+import { starterSource } from "../../../src/lab-editor/palette/program-template.ts";
 import { newLabCommand } from "../../../src/main/cli/library/lab-command.ts";
 import type { Terminal } from "../../../src/main/cli/terminal.ts";
 import type {

@@ -3,8 +3,8 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
-import type { Field, Outline } from "../../../src/application/lab-editor/model.ts";
+import { fieldGroups } from "../../../src/lab-editor/forms/fields.ts";
+import type { Field, Outline } from "../../../src/lab-editor/model.ts";
 import { selectedEntry } from "../../../src/renderer/features/lab-editor/state/editing-state.ts";
 import type {
 	EditorController,

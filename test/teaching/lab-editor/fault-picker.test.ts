@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { conditionKey, offeredConditions } from "../../../src/application/lab-editor/scenario/conditions.ts";
+import { conditionKey, offeredConditions } from "../../../src/lab-editor/scenario/conditions.ts";
 import {
 	type FaultOffer,
 	faultOffers,
 	flattenOffers,
-} from "../../../src/application/lab-editor/scenario/fault-offers.ts";
-import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
-import { valueFieldOf } from "../../../src/application/lab-editor/scenario/value-field.ts";
+} from "../../../src/lab-editor/scenario/fault-offers.ts";
+import type { TrackRow } from "../../../src/lab-editor/scenario/track.ts";
+import { valueFieldOf } from "../../../src/lab-editor/scenario/value-field.ts";
 import { LabEditing } from "../../../src/renderer/features/lab-editor/state/lab-editing.ts";
 import { ScenarioEditing, selectedRow } from "../../../src/renderer/features/lab-editor/state/scenario-editing.ts";
 import { type CommandKind, commandKinds, descriptors, repairKindOf } from "../../../src/shared/command/command.ts";

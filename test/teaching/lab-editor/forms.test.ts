@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
-import { entryAt, entryOfPath } from "../../../src/application/lab-editor/outline.ts";
-import { completeAt, completeField } from "../../../src/application/lab-editor/text/completion.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import { fieldGroups } from "../../../src/lab-editor/forms/fields.ts";
+import { entryAt, entryOfPath } from "../../../src/lab-editor/outline.ts";
+import { completeAt, completeField } from "../../../src/lab-editor/text/completion.ts";
 import { catalogue, edit, outlineOf, templateText } from "./editing.ts";
 
 const lab = templateText("web-service");

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { findIdleParts } from "../../../src/application/lab-editor/advice/idle-parts.ts";
-import { findNextSteps } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import type { LabEdit, PartKind } from "../../../src/application/lab-editor/model.ts";
+import { findIdleParts } from "../../../src/lab-editor/advice/idle-parts.ts";
+import { findNextSteps } from "../../../src/lab-editor/advice/next-steps.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import type { LabEdit, PartKind } from "../../../src/lab-editor/model.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { labIds, labPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf, templateText } from "./editing.ts";

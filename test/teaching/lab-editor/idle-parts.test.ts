@@ -1,6 +1,6 @@
 /** The warnings about a service that nothing uses, and about a check that failed requests can pass. */
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { newLabText } from "../../../src/application/lab-editor/palette/templates.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
+import { newLabText } from "../../../src/lab-editor/palette/templates.ts";
 import { labIdentity } from "../../../src/shared/plan/lab-identity.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { edit, templateText } from "./editing.ts";

@@ -1,6 +1,6 @@
 /** Registers a command as docs/development/add-a-fault.md does, and uses it without any change to the editor. */
 import { expect, test, vi } from "vitest";
-import type { FaultOffer } from "../../../src/application/lab-editor/scenario/fault-offers.ts";
+import type { FaultOffer } from "../../../src/lab-editor/scenario/fault-offers.ts";
 import { diskCommands } from "../../../src/shared/command/descriptors/disk.ts";
 
 const { slowDisk } = diskCommands;
@@ -16,8 +16,8 @@ const added = { slowSync, slowReads: { ...withKeyword("reads"), menu: null } };
 
 // The registry reads the descriptors while it loads, so it is imported only now. The factory cannot be asynchronous.
 vi.mock("../../../src/shared/command/descriptors/service.ts", () => ({ serviceCommands: added }));
-const { faultOffers, flattenOffers } = await import("../../../src/application/lab-editor/scenario/fault-offers.ts");
-const { valueFieldOf } = await import("../../../src/application/lab-editor/scenario/value-field.ts");
+const { faultOffers, flattenOffers } = await import("../../../src/lab-editor/scenario/fault-offers.ts");
+const { valueFieldOf } = await import("../../../src/lab-editor/scenario/value-field.ts");
 const { labPlan } = await import("../../support/runs/lab-run.ts");
 const { perform, trackLab } = await import("./track-lab.ts");
 const { trackOf } = await import("./track-truth.ts");

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { findEmptyRegion, findNextSteps, isUnfinished } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import type { LabEdit, LabProblem, PartKind } from "../../../src/application/lab-editor/model.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { findEmptyRegion, findNextSteps, isUnfinished } from "../../../src/lab-editor/advice/next-steps.ts";
+import type { LabEdit, LabProblem, PartKind } from "../../../src/lab-editor/model.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf, templateText } from "./editing.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { findOrphan } from "../../../src/application/lab-editor/advice/orphans.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { findOrphan } from "../../../src/lab-editor/advice/orphans.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { catalogue, edit, outlineOf, readyParts, templateText } from "./editing.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { paletteEntries } from "../../../src/application/lab-editor/palette/palette-entries.ts";
+import { paletteEntries } from "../../../src/lab-editor/palette/palette-entries.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { searchItems } from "../../../src/shared/text/keyword-search.ts";
 import { catalogue } from "./editing.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import type { LabEdit, PartKind } from "../../../src/application/lab-editor/model.ts";
-import { paletteParts } from "../../../src/application/lab-editor/palette/palette.ts";
-import { starterPath, starterSource } from "../../../src/application/lab-editor/palette/program-template.ts";
-import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
+import type { LabEdit, PartKind } from "../../../src/lab-editor/model.ts";
+import { paletteParts } from "../../../src/lab-editor/palette/palette.ts";
+import { starterPath, starterSource } from "../../../src/lab-editor/palette/program-template.ts";
+import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";

@@ -2,8 +2,8 @@
 import { globSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import { findNextSteps } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import { findPathNeeds } from "../../../src/application/lab-editor/advice/path-needs.ts";
+import { findNextSteps } from "../../../src/lab-editor/advice/next-steps.ts";
+import { findPathNeeds } from "../../../src/lab-editor/advice/path-needs.ts";
 import { checkEditedLab } from "../../../src/main/programs/editor-check.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { labIds, labPlan, reducedParameters } from "../../support/runs/lab-run.ts";

@@ -2,20 +2,20 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { newCheckEdits, offeredInvariants } from "../../../src/application/lab-editor/edits/check-edits.ts";
+import { newCheckEdits, offeredInvariants } from "../../../src/lab-editor/edits/check-edits.ts";
 import {
 	type Adjustable,
 	adjustableField,
 	adjustableLimit,
 	fixValueEdits,
 	makeParameterEdits,
-} from "../../../src/application/lab-editor/edits/parameter-edits.ts";
-import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
-import { sweepSettings, withSettingsAsParameters } from "../../../src/application/lab-editor/forms/sweep-settings.ts";
-import { targetOptions } from "../../../src/application/lab-editor/forms/target-options.ts";
-import type { Outline } from "../../../src/application/lab-editor/model.ts";
-import { offeredMeasures } from "../../../src/application/lab-editor/offered-measures.ts";
-import { nodesWithConfigs, outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts";
+} from "../../../src/lab-editor/edits/parameter-edits.ts";
+import { fieldGroups } from "../../../src/lab-editor/forms/fields.ts";
+import { sweepSettings, withSettingsAsParameters } from "../../../src/lab-editor/forms/sweep-settings.ts";
+import { targetOptions } from "../../../src/lab-editor/forms/target-options.ts";
+import type { Outline } from "../../../src/lab-editor/model.ts";
+import { offeredMeasures } from "../../../src/lab-editor/offered-measures.ts";
+import { nodesWithConfigs, outlinePlan } from "../../../src/lab-editor/outline-plan.ts";
 import { registry } from "../../../src/os/registry.ts";
 import {
 	operatorChoices,

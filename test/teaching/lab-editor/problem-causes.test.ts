@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { editorCalls } from "../../../src/application/contract/editor-calls.ts";
-import { findNextSteps, isUnfinished } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import { findOrphan } from "../../../src/application/lab-editor/advice/orphans.ts";
+import { editorCalls } from "../../../src/contract/editor-calls.ts";
+import { findNextSteps, isUnfinished } from "../../../src/lab-editor/advice/next-steps.ts";
+import { findOrphan } from "../../../src/lab-editor/advice/orphans.ts";
 import { checkEditedLab } from "../../../src/main/programs/editor-check.ts";
 import { registry } from "../../../src/os/registry.ts";
 import {

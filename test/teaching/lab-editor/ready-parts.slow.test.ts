@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { paletteEntries } from "../../../src/application/lab-editor/palette/palette-entries.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
+import { paletteEntries } from "../../../src/lab-editor/palette/palette-entries.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf, readyParts, templateText } from "./editing.ts";

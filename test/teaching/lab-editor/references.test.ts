@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { fieldGroups } from "../../../src/lab-editor/forms/fields.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
 import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf, templateText } from "./editing.ts";
 

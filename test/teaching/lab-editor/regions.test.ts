@@ -2,9 +2,9 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import type { LabEdit } from "../../../src/lab-editor/model.ts";
+import { outlinePlan } from "../../../src/lab-editor/outline-plan.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { seedCount } from "../../support/depth.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { editorCalls } from "../../../src/application/contract/editor-calls.ts";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { findNextSteps } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
+import { editorCalls } from "../../../src/contract/editor-calls.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { findNextSteps } from "../../../src/lab-editor/advice/next-steps.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { compileLab } from "../../../src/shared/lab/compile.ts";
 import { everyNode, type ServiceNeeds } from "../../../src/shared/lab/service-needs.ts";

@@ -1,14 +1,14 @@
 /** A shop that is sketched by mouse: what its cables do, what the editor says about them, and its free play. */
 import { globSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
-import { findIdleParts } from "../../../src/application/lab-editor/advice/idle-parts.ts";
-import { findNextSteps } from "../../../src/application/lab-editor/advice/next-steps.ts";
-import { findReferences } from "../../../src/application/lab-editor/edits/references.ts";
-import { canAnswerSetting, targetOptions } from "../../../src/application/lab-editor/forms/target-options.ts";
-import type { LabEdit, PartKind } from "../../../src/application/lab-editor/model.ts";
-import { latencyLabel } from "../../../src/application/lab-editor/outline.ts";
-import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
+import { findIdleParts } from "../../../src/lab-editor/advice/idle-parts.ts";
+import { findNextSteps } from "../../../src/lab-editor/advice/next-steps.ts";
+import { findReferences } from "../../../src/lab-editor/edits/references.ts";
+import { canAnswerSetting, targetOptions } from "../../../src/lab-editor/forms/target-options.ts";
+import type { LabEdit, PartKind } from "../../../src/lab-editor/model.ts";
+import { latencyLabel } from "../../../src/lab-editor/outline.ts";
+import { rawAt } from "../../../src/lab-editor/raw-data.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { selectsNode } from "../../../src/shared/plan/plan-index.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";

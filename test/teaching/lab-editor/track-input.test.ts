@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
+import type { TrackRow } from "../../../src/lab-editor/scenario/track.ts";
 import { type Grip, shiftGrip } from "../../../src/renderer/features/lab-editor/scenario/bar-geometry.ts";
 import {
 	formatTimeInput,

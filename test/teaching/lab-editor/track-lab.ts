@@ -1,8 +1,8 @@
 /** A small lab that can have every fault, and the actions of the time track on its text. */
 import * as fc from "fast-check";
-import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
-import type { Track } from "../../../src/application/lab-editor/scenario/track.ts";
-import { editsFor, type TrackAction } from "../../../src/application/lab-editor/scenario/track-edits.ts";
+import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
+import type { Track } from "../../../src/lab-editor/scenario/track.ts";
+import { editsFor, type TrackAction } from "../../../src/lab-editor/scenario/track-edits.ts";
 import { catalogue } from "./editing.ts";
 
 /** Three Raft servers in two regions, and web servers of which some are named like words of commands. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mapsAt } from "../../../src/application/lab-editor/raw-data.ts";
+import { mapsAt } from "../../../src/lab-editor/raw-data.ts";
 import { longLabs } from "../../simulator/labs/lab-cases.ts";
 import { sample } from "../../support/depth.ts";
 import { labIds, labPlan, labText, reducedParameters, variantsOf } from "../../support/runs/lab-run.ts";

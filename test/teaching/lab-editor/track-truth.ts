@@ -3,9 +3,9 @@
  * track's dry run.
  */
 
-import { candidateCommands } from "../../../src/application/lab-editor/scenario/dry-run.ts";
-import { readScenario } from "../../../src/application/lab-editor/scenario/scenario.ts";
-import { buildTrack, type Track, type TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
+import { candidateCommands } from "../../../src/lab-editor/scenario/dry-run.ts";
+import { readScenario } from "../../../src/lab-editor/scenario/scenario.ts";
+import { buildTrack, type Track, type TrackRow } from "../../../src/lab-editor/scenario/track.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { registry } from "../../../src/os/registry.ts";

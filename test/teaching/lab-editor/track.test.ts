@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
-import type { TrackAction } from "../../../src/application/lab-editor/scenario/track-edits.ts";
+import type { TrackRow } from "../../../src/lab-editor/scenario/track.ts";
+import type { TrackAction } from "../../../src/lab-editor/scenario/track-edits.ts";
 import { seedCount } from "../../support/depth.ts";
 import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { perform, randomScenario, trackLab } from "./track-lab.ts";

@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { noEffectCodes } from "../../../src/shared/lab/problem-cause.ts";
 import { seedCount } from "../../support/depth.ts";

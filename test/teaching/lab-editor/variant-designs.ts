@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { catalogueOf, durationOf, networkOf } from "../../../src/application/design-task/derive-task.ts";
 import { type ModelLab, readModelLab } from "../../../src/application/design-task/model-lab.ts";
 import { fillTaskForm, ticked } from "../../../src/application/design-task/task-form.ts";
-import { asList, asMap, isSameValue, type RawMap } from "../../../src/application/lab-editor/raw-data.ts";
+import { asList, asMap, isSameValue, type RawMap } from "../../../src/lab-editor/raw-data.ts";
 import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";

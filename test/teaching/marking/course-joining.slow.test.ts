@@ -1,6 +1,6 @@
 /** A marked assignment that joins a course takes over its late rule, but only once the teacher has seen the effect. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { ClassEffect } from "../../../src/application/contract/term-calls.ts";
+import type { ClassEffect } from "../../../src/contract/term-calls.ts";
 import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
 import { editClass } from "../../../src/main/course/course-classes.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";

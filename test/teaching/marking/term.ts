@@ -5,7 +5,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { parse } from "csv-parse/sync";
 import { afterAll, expect } from "vitest";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import { editMark } from "../../../src/application/marking/attempts.ts";
 import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
 import type { KeyCorrection } from "../../../src/application/marking/key-correction.ts";

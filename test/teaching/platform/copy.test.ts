@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { zstdCompressSync } from "node:zlib";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { LearnerView } from "../../../src/application/contract/progress-calls.ts";
+import type { LearnerView } from "../../../src/contract/progress-calls.ts";
 import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
 import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
 import type { ActionLog, ActionOf } from "../../../src/application/lesson/progress/action-log.ts";

@@ -1,6 +1,6 @@
 /** A student's browser on a learning platform: the window's controllers on a real progress database, without threads. */
-import { type CallName, calls } from "../../../src/application/contract/calls.ts";
-import type { LabClient } from "../../../src/application/contract/client.ts";
+import { type CallName, calls } from "../../../src/contract/calls.ts";
+import type { LabClient } from "../../../src/contract/client.ts";
 import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { launch, type ScormApi } from "../../../src/application/platform/scorm.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";

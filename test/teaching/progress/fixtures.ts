@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { LearnerView } from "../../../src/application/contract/progress-calls.ts";
+import type { LearnerView } from "../../../src/contract/progress-calls.ts";
 import type { ActionLog, ActionOf } from "../../../src/application/lesson/progress/action-log.ts";
 import { ProgressStore } from "../../../src/main/progress/progress-store.ts";
 import { ProgressTransfer } from "../../../src/main/progress/progress-transfer.ts";

@@ -5,9 +5,9 @@ import {
 	type Question,
 	type QuestionKind,
 	questionMeasures,
-} from "../../../application/batch/question.ts";
-import type { SweepLayout, SweepRow } from "../../../application/batch/sweep-row.ts";
-import { runAt, type SweepSpec } from "../../../application/batch/sweep-spec.ts";
+} from "../../../shared/batch/question.ts";
+import type { SweepLayout, SweepRow } from "../../../shared/batch/sweep-row.ts";
+import { runAt, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { builtInCheck } from "../../../core/checks/program-errors.ts";
 import type { Kernel } from "../../../core/kernel.ts";

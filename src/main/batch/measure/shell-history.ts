@@ -1,5 +1,5 @@
 /** Reads from a session which lines of its Unix shell can be measured, and which lines have made its files. */
-import type { ShellLine } from "../../../application/batch/question.ts";
+import type { ShellLine } from "../../../shared/batch/question.ts";
 import { changeBegun } from "../../../os/files/fact-names.ts";
 import { hasRunTasks, isLineStart, lineTyped } from "../../../os/shell/fact-names.ts";
 import { savedFileName } from "../../../shared/command/saved-file.ts";

@@ -1,5 +1,5 @@
 /** Measures the time of a shell's line. All machines keep storing blocks, and only some offer their cores. */
-import { type MeasureName, questionLimits } from "../../../application/batch/question.ts";
+import { type MeasureName, questionLimits } from "../../../shared/batch/question.ts";
 import { readBlocksConfig } from "../../../os/files/config.ts";
 import { changeBegun } from "../../../os/files/fact-names.ts";
 import { readWorkerConfig } from "../../../os/jobs/config.ts";

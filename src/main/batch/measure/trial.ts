@@ -3,7 +3,7 @@
  * the checks, and with a variant that holds all changes. So the window can open a trial like any other run.
  */
 import { stringify } from "yaml";
-import type { MeasureName, OfferedQuestion, QuestionKind, QuestionOf } from "../../../application/batch/question.ts";
+import type { MeasureName, OfferedQuestion, QuestionKind, QuestionOf } from "../../../shared/batch/question.ts";
 import type { EventObserver } from "../../../core/log-sink.ts";
 import { compile, type LabText } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";

@@ -6,8 +6,8 @@ import {
 	type ExplainedFault,
 	type Explanation,
 	type Remedy,
-} from "../../../application/batch/explanation.ts";
-import type { CausesView, FailureCauses, Symptoms } from "../../../application/contract/cause-calls.ts";
+} from "../../../shared/batch/explanation.ts";
+import type { CausesView, FailureCauses, Symptoms } from "../../../contract/cause-calls.ts";
 import { toHex } from "../../../core/digest.ts";
 import { proofOf } from "../../../engine/why/failure-story.ts";
 import type { SavedRun } from "../../../engine/why/saved-run.ts";

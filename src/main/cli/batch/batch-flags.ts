@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Command } from "commander";
-import { type Part, parsePart } from "../../../application/batch/part.ts";
+import { type Part, parsePart } from "../../../shared/batch/part.ts";
 import { type RunLimits, runLimitsDefault } from "../../../engine/run/headless-run.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { statIfExists } from "../../files/stat.ts";

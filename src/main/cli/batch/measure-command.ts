@@ -6,7 +6,7 @@ import {
 	type Question,
 	type QuestionKind,
 	questionLimits,
-} from "../../../application/batch/question.ts";
+} from "../../../shared/batch/question.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import { recoverOverrides } from "../../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../../os/registry.ts";

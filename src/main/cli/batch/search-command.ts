@@ -2,8 +2,8 @@
 
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { type Part, partSize, wholeBatch } from "../../../application/batch/part.ts";
-import { labSearchSpec } from "../../../application/batch/test-spec.ts";
+import { type Part, partSize, wholeBatch } from "../../../shared/batch/part.ts";
+import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { describeLab } from "../../../shared/lab/compile.ts";

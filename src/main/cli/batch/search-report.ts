@@ -1,6 +1,6 @@
 /** The text that `quorate search` prints: the failure and how to repeat it, or what was tried. */
 
-import { causeLines, causeNotes, failureHeadline } from "../../../application/batch/cause-text.ts";
+import { causeLines, causeNotes, failureHeadline } from "../../../shared/batch/cause-text.ts";
 import { failureSentence } from "../../../shared/failure-text/failure-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { faultKindInfo, faultKindWords } from "../../../shared/search/fault-kinds.ts";

@@ -2,10 +2,10 @@
  * The summary that `quorate sweep` prints: how often each combination fails, its measures, and a command that repeats a
  * failure.
  */
-import { measuredCurve } from "../../../application/batch/measured-curve.ts";
-import type { Question } from "../../../application/batch/question.ts";
-import { combinationAt, runAt, runCount } from "../../../application/batch/sweep-spec.ts";
-import { type CombinationTally, formatShare, type SweepSummary } from "../../../application/batch/sweep-summary.ts";
+import { measuredCurve } from "../../../shared/batch/measured-curve.ts";
+import type { Question } from "../../../shared/batch/question.ts";
+import { combinationAt, runAt, runCount } from "../../../shared/batch/sweep-spec.ts";
+import { type CombinationTally, formatShare, type SweepSummary } from "../../../shared/batch/sweep-summary.ts";
 import { valueText } from "../../../shared/check/value-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { curveTable } from "../../../shared/view/curve.ts";

@@ -2,10 +2,10 @@
 
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { checkLab } from "../../../application/lab-editor/advice/check-lab.ts";
-import type { LabProblem } from "../../../application/lab-editor/model.ts";
-import { labTemplates, newLabText } from "../../../application/lab-editor/palette/templates.ts";
-import { guideFile } from "../../../application/session/session.ts";
+import { checkLab } from "../../../lab-editor/advice/check-lab.ts";
+import type { LabProblem } from "../../../lab-editor/model.ts";
+import { labTemplates, newLabText } from "../../../lab-editor/palette/templates.ts";
+import { guideFile } from "../../../shared/session/session.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";

@@ -1,7 +1,7 @@
 /** Declares the arguments and options of `quorate lab`. */
 
 import { Option } from "commander";
-import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
+import { labTemplates } from "../../../lab-editor/palette/templates.ts";
 import type { CommandContext } from "../command-context.ts";
 import {
 	type CheckLabFlags,

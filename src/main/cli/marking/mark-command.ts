@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
-import { type Part, parsePart } from "../../../application/batch/part.ts";
+import { type Part, parsePart } from "../../../shared/batch/part.ts";
 import { readClassList } from "../../../application/marking/class-list.ts";
 import {
 	type ClassResults,

@@ -1,5 +1,5 @@
 /** Runs and prints an explanation in the terminal, for `why`, `replay --summary` and `export`. */
-import type { Explanation } from "../../../application/batch/explanation.ts";
+import type { Explanation } from "../../../shared/batch/explanation.ts";
 import {
 	earlyFindings,
 	explanationBlocks,

@@ -2,10 +2,10 @@
 
 import { dirname, join, parse } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
-import type { Explanation } from "../../../application/batch/explanation.ts";
-import { replayWarning } from "../../../application/contract/capabilities.ts";
-import { carriesAttachments, describeAttachments } from "../../../application/session/attachment-text.ts";
-import { type ExportChoice, exportChoices, exportFormatInfo } from "../../../application/session/export-formats.ts";
+import type { Explanation } from "../../../shared/batch/explanation.ts";
+import { replayWarning } from "../../../contract/capabilities.ts";
+import { carriesAttachments, describeAttachments } from "../../../shared/session/attachment-text.ts";
+import { type ExportChoice, exportChoices, exportFormatInfo } from "../../../shared/session/export-formats.ts";
 import { type DrawingTheme, drawingThemes } from "../../../drawing/palette.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isSearchError, parseSearch } from "../../../shared/events/search-query.ts";

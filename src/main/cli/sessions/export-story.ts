@@ -1,6 +1,6 @@
 /** Finds the story that `quorate export --story` draws. It is the one that `quorate why` and the report tell. */
 
-import type { ExplainedFailure, Explanation } from "../../../application/batch/explanation.ts";
+import type { ExplainedFailure, Explanation } from "../../../shared/batch/explanation.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Story } from "../../../shared/story/story.ts";
 import { areAnswersWithheld } from "../../run/stories.ts";

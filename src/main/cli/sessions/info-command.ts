@@ -1,7 +1,7 @@
 /** `quorate info`: describes session files without running them. */
 
 import { statSync } from "node:fs";
-import { personField, type RecordedCheckResult } from "../../../application/session/session.ts";
+import { personField, type RecordedCheckResult } from "../../../shared/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../../shared/check/result.ts";
 import { withoutAttachmentId } from "../../../shared/command/attachment-clause.ts";

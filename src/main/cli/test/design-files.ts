@@ -1,6 +1,6 @@
 /** The files of a design task: those that `quorate exercise` writes, and the design that `quorate test` reads. */
 
-import { testSpec } from "../../../application/batch/test-spec.ts";
+import { testSpec } from "../../../shared/batch/test-spec.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { buildDesignLab } from "../../../engine/design-test/design-lab.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";

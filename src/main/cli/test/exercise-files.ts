@@ -6,7 +6,7 @@
 
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { testSpec } from "../../../application/batch/test-spec.ts";
+import { testSpec } from "../../../shared/batch/test-spec.ts";
 import { renameProgram } from "../../../application/lesson/parsing/alternative-lab.ts";
 import { compile } from "../../../engine/run/lab-text.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";

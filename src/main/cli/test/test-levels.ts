@@ -2,7 +2,7 @@
 
 import { levelShareText } from "../../../application/assignment/level-credit.ts";
 import { describeLevels, levelsToTest, levelVerdicts } from "../../../application/assignment/program-verdict.ts";
-import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
+import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
 import { type Level, levelSpec } from "../../../application/lesson/level.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";

@@ -3,7 +3,7 @@
  * repeat it.
  */
 
-import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
+import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
 import { transactionText } from "../../../drawing/anomaly-text.ts";
 import type { NodeError, RunStatistics } from "../../../engine/search/run-summary.ts";

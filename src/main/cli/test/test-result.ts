@@ -1,6 +1,6 @@
 /** Turns the outcome of `quorate test` into its report and its exit code. */
 
-import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
+import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { defaultConsistencyModel } from "../../../os/maelstrom/transactions/models.ts";
 import { passCaveat } from "../../../os/maelstrom/transactions/transaction-checker.ts";

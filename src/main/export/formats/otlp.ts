@@ -11,7 +11,7 @@
  * DefaultMaxLogSize
  */
 
-import type { ExportMetadata } from "../../../application/session/export-metadata.ts";
+import type { ExportMetadata } from "../../../shared/session/export-metadata.ts";
 import { decode } from "../../../shared/codec.ts";
 import { readCallIds } from "../../../shared/events/program-messages.ts";
 import { NameResolver } from "../../../shared/projection/named-fields.ts";

@@ -8,7 +8,7 @@ import {
 	type ExportMetadata,
 	formatMetadataLine,
 	serialiseMetadataAscii,
-} from "../../../application/session/export-metadata.ts";
+} from "../../../shared/session/export-metadata.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";

@@ -8,7 +8,7 @@
  * @source Beschastnikh et al., ShiViz log format
  */
 
-import { formatMetadataLine } from "../../../application/session/export-metadata.ts";
+import { formatMetadataLine } from "../../../shared/session/export-metadata.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
 import { formatTimestamp } from "../../../shared/time-text.ts";

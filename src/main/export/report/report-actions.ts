@@ -1,6 +1,6 @@
 /** "What I did": the student's settings and commands, in a few lines. The folded sections list them all. */
 
-import { readableLine } from "../../../application/batch/cause-text.ts";
+import { readableLine } from "../../../shared/batch/cause-text.ts";
 import { commandClause } from "../../../shared/command/command-sentence.ts";
 import { nodeName } from "../../../shared/command/command-targets.ts";
 import { parseLoggedCommand } from "../../../shared/command/logged-command.ts";

@@ -1,6 +1,6 @@
 /** The report's drawing of the transactions behind a failed check. */
-import { anomalyView } from "../../../application/contract/anomaly-view.ts";
-import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import { anomalyView } from "../../../contract/anomaly-view.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { layOutAnomaly } from "../../../drawing/anomaly-layout.ts";
 import { paintAnomaly } from "../../../drawing/anomaly-paint.ts";
 import { anomalyLegend, anomalyTitle, transactionText } from "../../../drawing/anomaly-text.ts";

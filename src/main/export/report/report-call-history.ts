@@ -1,6 +1,6 @@
 /** The report's drawing of the requests behind a failed check. */
-import { callHistoryView } from "../../../application/contract/views.ts";
-import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import { callHistoryView } from "../../../contract/views.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { historyCallText, layOutHistory, paintHistory } from "../../../drawing/call-history.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
 import { svgDocument } from "../../../drawing/svg.ts";

@@ -5,7 +5,7 @@ import {
 	type ExplainedFailure,
 	type ExplainedFault,
 	effectsOf,
-} from "../../../application/batch/explanation.ts";
+} from "../../../shared/batch/explanation.ts";
 import {
 	noCauseText,
 	obstacleTexts,

@@ -1,6 +1,6 @@
 /** The report's cards of all checks, with their evidence. */
 
-import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { checkStatusLabels, readStoredFinding, readStoredResult } from "../../../shared/check/result.ts";
 import { findingText } from "../../../shared/failure-text/finding-text.ts";

@@ -1,7 +1,7 @@
 /** Reads the report's data from a session: snapshots, timelines, check results and notes. */
 
-import type { NumberedNote } from "../../../application/session/note-pins.ts";
-import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../application/session/session.ts";
+import type { NumberedNote } from "../../../shared/session/note-pins.ts";
+import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../shared/session/session.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { type DiagramPin, toDiagramPins } from "../../../drawing/note-pin.ts";
 import type { StateTimelineData } from "../../../drawing/state-timeline/timeline-data.ts";

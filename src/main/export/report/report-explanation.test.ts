@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type ExplainedFailure, type ExplainedFault, noFaultFindings } from "../../../application/batch/explanation.ts";
+import { type ExplainedFailure, type ExplainedFault, noFaultFindings } from "../../../shared/batch/explanation.ts";
 import { explanationSection } from "./report-explanation.ts";
 
 test("a fault and its repair have the times that the report's other sections give them", () => {

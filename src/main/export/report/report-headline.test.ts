@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import type { CheckResult } from "../../../shared/check/result.ts";
 import { summariseChecks } from "./report-headline.ts";
 

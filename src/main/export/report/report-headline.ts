@@ -1,6 +1,6 @@
 /** The top of the report: the run, its author and its result. */
 
-import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { drawingLabels } from "../../../drawing/labels.ts";
 import { runModeLabels } from "../../../drawing/svg.ts";
 import { serviceProfiles } from "../../../os/registry.ts";

@@ -1,6 +1,6 @@
 /** Selects the failure of the report's first page, and draws stories at a size that can be read in print. */
 
-import type { ExplainedFailure, Explanation } from "../../../application/batch/explanation.ts";
+import type { ExplainedFailure, Explanation } from "../../../shared/batch/explanation.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
 import { type PrintedStory, printedStorySvg } from "../../../drawing/topology/story/printed-story.ts";
 import { badgeColourOf } from "../../../drawing/topology/story/story-caption.ts";

@@ -4,8 +4,8 @@
  */
 
 import { createHash } from "node:crypto";
-import type { Explanation } from "../../../application/batch/explanation.ts";
-import { serialiseMetadataAscii } from "../../../application/session/export-metadata.ts";
+import type { Explanation } from "../../../shared/batch/explanation.ts";
+import { serialiseMetadataAscii } from "../../../shared/session/export-metadata.ts";
 import { explanationBlocks } from "../../../engine/why/explanation-text.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import type { DrawingOptions } from "../drawings.ts";

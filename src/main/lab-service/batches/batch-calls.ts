@@ -3,9 +3,9 @@
  * thread, and run on a batch pool.
  */
 
-import { testSpec } from "../../../application/batch/test-spec.ts";
-import { requireSearchFitsWindow } from "../../../application/batch/window-limits.ts";
-import { batchCalls, type SearchView } from "../../../application/contract/batch-calls.ts";
+import { testSpec } from "../../../shared/batch/test-spec.ts";
+import { requireSearchFitsWindow } from "../../../shared/batch/window-limits.ts";
+import { batchCalls, type SearchView } from "../../../contract/batch-calls.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";

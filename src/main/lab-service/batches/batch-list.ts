@@ -3,7 +3,7 @@
  * window of its learner that shows a run of that lab finds it.
  */
 
-import type { BatchJobView } from "../../../application/contract/batch-calls.ts";
+import type { BatchJobView } from "../../../contract/batch-calls.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import type { Correction } from "../../../engine/services/corrections.ts";
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";

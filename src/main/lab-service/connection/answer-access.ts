@@ -1,6 +1,6 @@
 /** What a window must not get while the answers are turned off for it. */
-import type { CallName, CallRequest } from "../../../application/contract/calls.ts";
-import type { OpenedFile } from "../../../application/contract/opened-file.ts";
+import type { CallName, CallRequest } from "../../../contract/calls.ts";
+import type { OpenedFile } from "../../../contract/opened-file.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { recogniseFile } from "../../../shared/text/file-kind.ts";
 import { requireAnswersOn } from "../../catalog/answer-policy.ts";

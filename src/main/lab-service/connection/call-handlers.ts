@@ -1,5 +1,5 @@
 /** The handler table that maps each call of the contract to a function. */
-import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallName, CallReply, CallRequest } from "../../../contract/calls.ts";
 import type { Connection } from "./connection.ts";
 
 export type CallHandlers<Names extends CallName = CallName> = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { contractVersion } from "../../../application/contract/calls.ts";
-import { type LabFrame, readLabFrame, writeFrame } from "../../../application/contract/frames.ts";
-import { labFrameBytesMax } from "../../../application/contract/limits.ts";
+import { contractVersion } from "../../../contract/calls.ts";
+import { type LabFrame, readLabFrame, writeFrame } from "../../../contract/frames.ts";
+import { labFrameBytesMax } from "../../../contract/limits.ts";
 import { QuorateError, serialiseError } from "../../../shared/errors.ts";
 import { Connection } from "./connection.ts";
 

@@ -3,16 +3,16 @@
  * calls generically. All input is untrusted.
  */
 
-import { type CallName, callNames, calls, contractVersion } from "../../../application/contract/calls.ts";
+import { type CallName, callNames, calls, contractVersion } from "../../../contract/calls.ts";
 import {
 	invalidRequestError,
 	type LabFrame,
 	readWindowFrame,
 	type Welcome,
 	writeFrame,
-} from "../../../application/contract/frames.ts";
-import { labFrameBytesMax } from "../../../application/contract/limits.ts";
-import type { Push, PushName } from "../../../application/contract/pushes.ts";
+} from "../../../contract/frames.ts";
+import { labFrameBytesMax } from "../../../contract/limits.ts";
+import type { Push, PushName } from "../../../contract/pushes.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
 import { areAnswersOff } from "../../catalog/answer-policy.ts";
 

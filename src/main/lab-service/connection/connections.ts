@@ -1,5 +1,5 @@
 /** The connected windows, and pushes to several of them. */
-import type { Push, PushName } from "../../../application/contract/pushes.ts";
+import type { Push, PushName } from "../../../contract/pushes.ts";
 import type { Connection, Owner } from "./connection.ts";
 
 export class Connections {

@@ -1,7 +1,7 @@
 /** Handlers of the `courses.*`, `coursePlans.*` and `teaching.*` calls. */
-import type { courseCalls } from "../../../application/contract/course-calls.ts";
-import type { teachingCalls } from "../../../application/contract/teaching-calls.ts";
-import type { termCalls } from "../../../application/contract/term-calls.ts";
+import type { courseCalls } from "../../../contract/course-calls.ts";
+import type { teachingCalls } from "../../../contract/teaching-calls.ts";
+import type { termCalls } from "../../../contract/term-calls.ts";
 import type { LessonAdder } from "../../course/pass-on-lessons.ts";
 import { PlanFolder } from "../../course/plan-folder.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";

@@ -2,9 +2,9 @@
 
 import { join } from "node:path";
 import { newerAssignment } from "../../../application/assignment/lineage.ts";
-import type { CallReply } from "../../../application/contract/calls.ts";
-import type { SuppliedEdition } from "../../../application/contract/course-calls.ts";
-import type { LearnerView } from "../../../application/contract/progress-calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import type { SuppliedEdition } from "../../../contract/course-calls.ts";
+import type { LearnerView } from "../../../contract/progress-calls.ts";
 import { courseJson, type EditionRelation } from "../../../application/course/course.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";

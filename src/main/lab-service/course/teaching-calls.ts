@@ -1,6 +1,6 @@
 /** Handlers of the `teaching.*` calls. */
 import { writeFile } from "node:fs/promises";
-import type { teachingCalls } from "../../../application/contract/teaching-calls.ts";
+import type { teachingCalls } from "../../../contract/teaching-calls.ts";
 import { copyCourse } from "../../course/copy-course.ts";
 import type { LessonAdder } from "../../course/pass-on-lessons.ts";
 import { PlanFolder } from "../../course/plan-folder.ts";

@@ -1,5 +1,5 @@
 /** Handlers of the calls for a course's class list, late rule and table of marks. */
-import type { termCalls } from "../../../application/contract/term-calls.ts";
+import type { termCalls } from "../../../contract/term-calls.ts";
 import type { CoursePlan } from "../../../application/course/course-plan.ts";
 import { toSharedList } from "../../../application/marking/course-class.ts";
 import { termSheet } from "../../../application/marking/term-sheet.ts";

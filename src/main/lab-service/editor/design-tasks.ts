@@ -1,11 +1,11 @@
 /** Saves a design task that a teacher has made from a lab as a lesson in the library, and reads it again. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import type { DerivedTask } from "../../../application/design-task/derive-task.ts";
 import { refuseToReopen, type TaskFiles } from "../../../application/design-task/saved-task.ts";
 import { taskLessonFiles, updatedLessonText } from "../../../application/design-task/task-lesson.ts";
-import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
+import { freeName } from "../../../lab-editor/edits/free-name.ts";
 import { documentLimits, lessonFileName } from "../../../application/lesson-editor/lesson-document.ts";
 import { labId } from "../../../shared/encoding/schema.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";

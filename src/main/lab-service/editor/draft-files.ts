@@ -6,8 +6,8 @@
 import { existsSync } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import { draftId, listedDraftsMax } from "../../../application/contract/editor-calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
+import { draftId, listedDraftsMax } from "../../../contract/editor-calls.ts";
 import { z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../../shared/newer-format.ts";

@@ -1,6 +1,6 @@
 /** Converts between a lab file's bytes and the editor's document, so that an unchanged text gives the same bytes. */
 
-import { type LabDocument, labCharsMax } from "../../../application/contract/editor-calls.ts";
+import { type LabDocument, labCharsMax } from "../../../contract/editor-calls.ts";
 import { nullOnError, QuorateError } from "../../../shared/errors.ts";
 import { encodeSource } from "../../../shared/text/python-encoding.ts";
 import { type DecodedText, decodeTextFile, type TextEncoding } from "../../../shared/text/text-decoding.ts";

@@ -2,7 +2,7 @@
  * Checks the editor's texts on a thread of their own, so that a slow check delays neither runs nor lists. A check
  * cannot be interrupted, so the thread is replaced if it stays busy with a cancelled one.
  */
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { EditorCheck } from "../../programs/editor-check.ts";
 

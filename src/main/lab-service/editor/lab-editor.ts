@@ -3,15 +3,15 @@
  * threads.
  */
 
-import type { CallName, CallReply } from "../../../application/contract/calls.ts";
+import type { CallName, CallReply } from "../../../contract/calls.ts";
 import {
 	guideCharsMax,
 	type LabDocument,
 	type LabOrigin,
 	newLabDocument,
 	toNewFiles,
-} from "../../../application/contract/editor-calls.ts";
-import type { Push } from "../../../application/contract/pushes.ts";
+} from "../../../contract/editor-calls.ts";
+import type { Push } from "../../../contract/pushes.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { endInvariantsOf } from "../../../shared/lab/services.ts";

@@ -3,15 +3,15 @@
 import { constants } from "node:fs";
 import { access, lstat, mkdir, realpath } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import {
 	guideCharsMax,
 	type LabDocument,
 	type ProgramFile,
 	toNewFiles,
 	withFiles,
-} from "../../../application/contract/editor-calls.ts";
-import { guideFile } from "../../../application/session/session.ts";
+} from "../../../contract/editor-calls.ts";
+import { guideFile } from "../../../shared/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { isAttachmentPath } from "../../../shared/program/source-path.ts";

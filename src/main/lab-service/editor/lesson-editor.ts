@@ -1,6 +1,6 @@
 /** Handles the lesson editor's calls. Leaves parsing and simulating to worker threads. */
 
-import type { CallName, CallReply } from "../../../application/contract/calls.ts";
+import type { CallName, CallReply } from "../../../contract/calls.ts";
 import { isPicturePath, storedNamePattern } from "../../../application/lesson/pictures/picture-paths.ts";
 import {
 	documentLimits,

@@ -1,8 +1,8 @@
 /** Writes lessons into the library. Callers hold its write lock. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { CallReply } from "../../../application/contract/calls.ts";
-import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import { freeName } from "../../../lab-editor/edits/free-name.ts";
 import { withoutMetadata } from "../../../application/lesson/pictures/picture-metadata.ts";
 import { isPicturePath } from "../../../application/lesson/pictures/picture-paths.ts";
 import { sourceLimits } from "../../../application/lesson/pictures/pictures.ts";

@@ -1,8 +1,8 @@
 /** Deletes and restores the library's labs and lessons, and finds what depends on them. */
 import { join } from "node:path";
-import type { CallReply } from "../../../application/contract/calls.ts";
-import { listedMaterialMax, type Material, trashId } from "../../../application/contract/editor-calls.ts";
-import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import { listedMaterialMax, type Material, trashId } from "../../../contract/editor-calls.ts";
+import { freeName } from "../../../lab-editor/edits/free-name.ts";
 import { lessonFileName, titleOf } from "../../../application/lesson-editor/lesson-document.ts";
 import { QuorateError, unlessInvalid } from "../../../shared/errors.ts";
 import { foldersWith, readIdFiles } from "../../catalog/catalog-folders.ts";

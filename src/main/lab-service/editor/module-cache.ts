@@ -3,7 +3,7 @@
  * frame nor a check after each keystroke, so replies carry only its hash, and requests get the data back here.
  */
 import { LRUCache } from "lru-cache";
-import { type LabDocument, type ProgramFile, withFiles } from "../../../application/contract/editor-calls.ts";
+import { type LabDocument, type ProgramFile, withFiles } from "../../../contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { packedCharsMax } from "../../../shared/program/attached-files.ts";
 import {

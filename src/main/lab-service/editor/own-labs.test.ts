@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { OwnLabView } from "../../../application/contract/own-lab-calls.ts";
+import type { OwnLabView } from "../../../contract/own-lab-calls.ts";
 import { OwnLabs } from "./own-labs.ts";
 
 test("a file that changes while it is opened is read again", async () => {

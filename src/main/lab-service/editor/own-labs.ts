@@ -4,8 +4,8 @@
  */
 
 import { basename } from "node:path";
-import type { CallRequest } from "../../../application/contract/calls.ts";
-import { type OwnLabView, ownLabsMax } from "../../../application/contract/own-lab-calls.ts";
+import type { CallRequest } from "../../../contract/calls.ts";
+import { type OwnLabView, ownLabsMax } from "../../../contract/own-lab-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { fileStamp } from "../../files/file-stamp.ts";
 import type { StoredLab, UserLabResult } from "../../log-queries/labs.ts";

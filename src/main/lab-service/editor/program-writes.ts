@@ -3,8 +3,8 @@
 import { constants } from "node:fs";
 import { access, lstat, realpath } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
-import type { ProgramFile } from "../../../application/contract/editor-calls.ts";
-import { toFileText } from "../../../application/lab-editor/text/code-mirror-text.ts";
+import type { ProgramFile } from "../../../contract/editor-calls.ts";
+import { toFileText } from "../../../lab-editor/text/code-mirror-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { diskPathOf, isPackedPath } from "../../../shared/program/source-path.ts";
 import { tryEncodeSource } from "../../../shared/text/python-encoding.ts";

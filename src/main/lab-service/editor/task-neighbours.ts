@@ -1,5 +1,5 @@
 /** Shows a teacher which other designs pass a task, and looks for a fault that breaks one of them. */
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import type { TaskEdits } from "../../../application/design-task/task-edits.ts";
 import { type Tick, ticked } from "../../../application/design-task/task-form.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";

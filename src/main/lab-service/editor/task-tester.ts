@@ -1,7 +1,7 @@
 /** Tests designs for a task that is not saved yet. Compiles on a reader thread, and runs on a pool of its own. */
-import { testSpec } from "../../../application/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../../application/batch/test-verdict.ts";
-import type { Push } from "../../../application/contract/pushes.ts";
+import { testSpec } from "../../../shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
+import type { Push } from "../../../contract/pushes.ts";
 import type { TaskSource } from "../../../application/design-task/derive-task.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";

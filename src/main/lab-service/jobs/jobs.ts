@@ -3,7 +3,7 @@
  * threads, which cancellation terminates.
  */
 
-import type { jobView } from "../../../application/contract/library-views.ts";
+import type { jobView } from "../../../contract/library-views.ts";
 import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
 import { removeSync } from "../../files/held-file.ts";

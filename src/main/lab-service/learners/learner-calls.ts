@@ -1,8 +1,8 @@
 /** Handlers of the calls that move or remove a learner with everything that they own. */
 import { lstat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import type { LearnerView, learnerCalls } from "../../../application/contract/progress-calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
+import type { LearnerView, learnerCalls } from "../../../contract/progress-calls.ts";
 import { mayBeSamePerson, ownerIdOf } from "../../../application/learner/learner-names.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { guessKindByName } from "../../../shared/text/file-kind.ts";

@@ -1,5 +1,5 @@
 /** Takes the assignments and courses that a learner works on into their archive, and stores them on another computer. */
-import type { LearnerView } from "../../../application/contract/progress-calls.ts";
+import type { LearnerView } from "../../../contract/progress-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { readAssignmentFile } from "../../catalog/assignment-file.ts";
 import { installedCoursePath } from "../../catalog/course-catalog.ts";

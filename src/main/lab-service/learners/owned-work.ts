@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { lstat, readdir } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import { labId } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { libraryLabsFolder } from "../../catalog/lab-catalog.ts";

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { lstat, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { remove } from "../../files/held-file.ts";
 import { sidecarSuffixes } from "../../session-store/sidecar-files.ts";

@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { learnerId } from "../../../application/contract/progress-calls.ts";
+import { learnerId } from "../../../contract/progress-calls.ts";
 import { sessionLinkId } from "../../../application/lesson/progress/action-log.ts";
 import { type Infer, z } from "../../../shared/encoding/schema.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";

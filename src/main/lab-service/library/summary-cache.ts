@@ -1,6 +1,6 @@
 /** Caches the session summaries of the library list by file size and modification time. */
 
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import type { ErrorCode, SerialisedError } from "../../../shared/errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { SearchedNote } from "../../log-queries/summaries.ts";

@@ -1,5 +1,5 @@
 /** Call handlers for creating, handing in and marking assignments. */
-import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallName, CallReply, CallRequest } from "../../../contract/calls.ts";
 import { foldLog } from "../../../application/lesson/progress/lesson-work.ts";
 import type { WorkPool } from "../../assignment/work-pool.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";

@@ -4,7 +4,7 @@
  */
 
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import {

@@ -1,6 +1,6 @@
 /** Call handlers for correcting an assignment of the library. */
 import { listUndecided, refuseCorrection } from "../../../application/assignment/correction/correction.ts";
-import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../contract/calls.ts";
 import { contentIdOf } from "../../../application/lesson/editions/layout.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { Drafts } from "../../course/drafts.ts";

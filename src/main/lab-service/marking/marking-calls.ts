@@ -3,7 +3,7 @@
 import { setImmediate } from "node:timers/promises";
 import { zipSync } from "fflate/browser";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
-import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallName, CallReply, CallRequest } from "../../../contract/calls.ts";
 import { contentIdOf } from "../../../application/lesson/editions/layout.ts";
 import { deriveClassResults } from "../../../application/marking/class-results.ts";
 import { matchingColumns } from "../../../application/marking/gradebook-fill.ts";

@@ -1,5 +1,5 @@
 /** Puts an opened backup into the library, or merges it with the assignment that is there. */
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import type { Backup } from "../../../application/marking/merge/backup.ts";
 import type { ClassMarking } from "../../marking/class-marking.ts";
 import { hasKey, readKeyIfValid } from "../../marking/key-file.ts";

@@ -4,8 +4,8 @@
 
 import { access } from "node:fs/promises";
 import { join } from "node:path";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import type { LearnerView, progressCalls, UnreadableFile } from "../../../application/contract/progress-calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
+import type { LearnerView, progressCalls, UnreadableFile } from "../../../contract/progress-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { fileKinds } from "../../../shared/text/file-kind.ts";
 import { readAssignmentFile } from "../../catalog/assignment-file.ts";

@@ -4,7 +4,7 @@ import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type Assignment, assignmentId } from "../../../application/assignment/assignment.ts";
 import { newerAssignment } from "../../../application/assignment/lineage.ts";
-import type { AssignmentSummary } from "../../../application/contract/progress-calls.ts";
+import type { AssignmentSummary } from "../../../contract/progress-calls.ts";
 import { hiddenFaultLabIds } from "../../../application/lesson/fault-questions.ts";
 import { runLabIds } from "../../../application/lesson/lab-ids.ts";
 import { QuorateError } from "../../../shared/errors.ts";

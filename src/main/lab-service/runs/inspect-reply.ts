@@ -1,6 +1,6 @@
 /** Converts a node's contents to the reply of `nodes.inspect`. Pure. */
 
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { NodeContents } from "../../simulation/cluster-protocol.ts";
 

@@ -1,6 +1,6 @@
 /** Turns the messages that a cluster thread reports into the contract's flights. Pure. */
-import type { Push } from "../../../application/contract/pushes.ts";
-import { flightsMax } from "../../../application/contract/views.ts";
+import type { Push } from "../../../contract/pushes.ts";
+import { flightsMax } from "../../../contract/views.ts";
 import { countInTransit, type ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { RenderState } from "../../simulation/cluster-protocol.ts";

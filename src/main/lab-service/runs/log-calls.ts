@@ -1,6 +1,6 @@
 /** Handlers of the `log.*` calls, which the reader thread answers from a run's session file. */
 
-import { type CallName, type CallReply, type CallRequest, callNames } from "../../../application/contract/calls.ts";
+import { type CallName, type CallReply, type CallRequest, callNames } from "../../../contract/calls.ts";
 import type { LogCall } from "../../log-queries/log-queries.ts";
 import type { QueryParams } from "../../log-queries/log-reader.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";

@@ -2,7 +2,7 @@
  * Playback control of a live run. Composes actions such as "step to the next message" from the cluster thread's
  * primitive requests, and tolerates late pause notifications.
  */
-import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../contract/calls.ts";
 import type { EventKind } from "../../../shared/events/event-schema.ts";
 import type { Breakpoint, Speed, ToCluster } from "../../simulation/cluster-protocol.ts";
 

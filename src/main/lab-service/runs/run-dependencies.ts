@@ -1,5 +1,5 @@
 /** The parts of the lab service that runs use, and the listener that they report to. */
-import type { Push } from "../../../application/contract/pushes.ts";
+import type { Push } from "../../../contract/pushes.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { ErrorLog } from "../../run/error-log.ts";
 import type { ExecutorOverrides } from "../../run/options.ts";

@@ -1,7 +1,7 @@
 /** The service's record of a live or recorded run, and its view for windows. */
 
-import type { runView } from "../../../application/contract/views.ts";
-import type { SessionDetail } from "../../../application/session/session.ts";
+import type { runView } from "../../../contract/views.ts";
+import type { SessionDetail } from "../../../shared/session/session.ts";
 import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, serialiseError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";

@@ -1,5 +1,5 @@
 /** Prepares and starts a branch of a live, recorded or scratch run. */
-import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../contract/calls.ts";
 import { blockEvents } from "../../../core/log-sink.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { formatDurationUs, usMax } from "../../../shared/units.ts";

@@ -1,6 +1,6 @@
 /** Turns changes of runs into pushes to the windows. */
 
-import type { Push } from "../../../application/contract/pushes.ts";
+import type { Push } from "../../../contract/pushes.ts";
 import { watchdogNotice } from "../../../shared/command/command-notices.ts";
 import type { SerialisedError } from "../../../shared/errors.ts";
 import type { Connections } from "../connection/connections.ts";

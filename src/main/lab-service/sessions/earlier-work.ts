@@ -2,8 +2,8 @@
  * Unsaved changes that may belong to a file that was just opened. Equal content does not make two files one document,
  * so only the user can give such a working copy to another file.
  */
-import type { CallReply } from "../../../application/contract/calls.ts";
-import { earlierWorkMax } from "../../../application/contract/file-calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import { earlierWorkMax } from "../../../contract/file-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { SessionRevision } from "../../session-store/revision.ts";
 import { newRecord } from "../library/owner-records.ts";

@@ -1,7 +1,7 @@
 /** Handlers of the `files.*` and `uploads.*` calls. */
 
-import type { CallName } from "../../../application/contract/calls.ts";
-import type { OpenedFile } from "../../../application/contract/opened-file.ts";
+import type { CallName } from "../../../contract/calls.ts";
+import type { OpenedFile } from "../../../contract/opened-file.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Owner } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";

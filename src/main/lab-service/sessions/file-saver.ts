@@ -2,7 +2,7 @@
 import { constants, createReadStream, existsSync } from "node:fs";
 import { access, chmod, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, sep } from "node:path";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { archiveExtension, fileKinds } from "../../../shared/text/file-kind.ts";

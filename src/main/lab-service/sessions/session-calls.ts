@@ -1,5 +1,5 @@
 /** Handlers of the `sessions.*` and `notes.*` calls, except those in trash-calls.ts. */
-import type { CallName } from "../../../application/contract/calls.ts";
+import type { CallName } from "../../../contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";

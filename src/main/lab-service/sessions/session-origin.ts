@@ -1,6 +1,6 @@
 /** Stores which file a session of the library is the working copy of. */
 import { existsSync, statSync } from "node:fs";
-import { filePath } from "../../../application/contract/desktop-calls.ts";
+import { filePath } from "../../../contract/desktop-calls.ts";
 import { type Infer, text, z } from "../../../shared/encoding/schema.ts";
 import type { Owner } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";

@@ -1,5 +1,5 @@
 /** Finds sessions by their names, the files that they were saved as, and their notes. Pure. */
-import type { SessionHit } from "../../../application/contract/session-calls.ts";
+import type { SessionHit } from "../../../contract/session-calls.ts";
 import type { SearchedNote } from "../../log-queries/summaries.ts";
 
 export interface SearchedSession {

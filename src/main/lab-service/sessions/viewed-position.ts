@@ -1,6 +1,6 @@
 /** Remembers the branch and time at which a session was last viewed. Never changes the session file. */
 import { stat } from "node:fs/promises";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import { branchNumber, type Infer, text, timeUs, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Library } from "../library/library.ts";

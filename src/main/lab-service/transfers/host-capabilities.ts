@@ -1,9 +1,9 @@
 /** The interface between the lab service and its host. */
 
-import type { CallReply } from "../../../application/contract/calls.ts";
-import type { Capability } from "../../../application/contract/capabilities.ts";
-import type { DesktopCall } from "../../../application/contract/desktop-calls.ts";
-import type { HostName } from "../../../application/contract/frames.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import type { Capability } from "../../../contract/capabilities.ts";
+import type { DesktopCall } from "../../../contract/desktop-calls.ts";
+import type { HostName } from "../../../contract/frames.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Owner } from "../connection/connection.ts";

@@ -1,6 +1,6 @@
 /** Serialises a program's state or message body within a length limit. Pure. */
 
-import { stepJsonCharsMax } from "../../../application/contract/step-views.ts";
+import { stepJsonCharsMax } from "../../../contract/step-views.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { preview } from "../../../shared/events/preview.ts";
 import { hasFields } from "../../../shared/events/program-messages.ts";

@@ -1,5 +1,5 @@
 /** Finds the step of a program that a violation was found in. A judge sees it only when the step's message arrives. */
-import type { EventPlace } from "../../../application/contract/step-views.ts";
+import type { EventPlace } from "../../../contract/step-views.ts";
 import type { ViolationPlace } from "../../../shared/check/violation.ts";
 import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";

@@ -2,7 +2,7 @@
  * Finds the nearest step that changes a program's state. It repeats the branch once, only as far as searches need, and
  * remembers the changes.
  */
-import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../contract/calls.ts";
 import { externalCommands } from "../../run/external-commands.ts";
 import { type ReplayOptions, StateReplay } from "../../run/state-replay.ts";
 import type { ScanContext } from "../sliced-scan.ts";

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from "vitest";
 import { placeOf, TracedRun } from "../../../../test/support/programs/traced-run.ts";
-import { lineValuesReply, type StepPlace, stepLinesReply } from "../../../application/contract/line-views.ts";
+import { lineValuesReply, type StepPlace, stepLinesReply } from "../../../contract/line-views.ts";
 import { compileLabText } from "../../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";

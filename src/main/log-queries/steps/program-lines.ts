@@ -12,8 +12,8 @@ import {
 	type StepStopPlace,
 	stepStopsMax,
 	type UnusedLinesReply,
-} from "../../../application/contract/line-views.ts";
-import { stepMessagesMax } from "../../../application/contract/step-views.ts";
+} from "../../../contract/line-views.ts";
+import { stepMessagesMax } from "../../../contract/step-views.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { countLeading } from "../../../shared/count-leading.ts";

@@ -8,14 +8,14 @@ import {
 	programRegistry,
 } from "../../../../test/support/programs/program-session.ts";
 import { TempFolder } from "../../../../test/support/temp-folder.ts";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import {
 	type StepReply,
 	type StepView,
 	stepJsonCharsMax,
 	stepReply,
-} from "../../../application/contract/step-views.ts";
-import type { SessionDetail } from "../../../application/session/session.ts";
+} from "../../../contract/step-views.ts";
+import type { SessionDetail } from "../../../shared/session/session.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { compileLabText } from "../../../engine/run/recover-overrides.ts";
 import { registry as realRegistry, serviceTables } from "../../../os/registry.ts";

@@ -3,8 +3,8 @@
  * later queries continue.
  */
 
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import type { EventPlace, StepReply } from "../../../application/contract/step-views.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
+import type { EventPlace, StepReply } from "../../../contract/step-views.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { QuorateError } from "../../../shared/errors.ts";

@@ -6,7 +6,7 @@ import {
 	stepLinesMax,
 	stepMessagesMax,
 	stepTextCharsMax,
-} from "../../../application/contract/step-views.ts";
+} from "../../../contract/step-views.ts";
 import { bodyOf } from "../../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { eventName, normaliseType, readMessageFields } from "../../../shared/events/program-messages.ts";

@@ -1,7 +1,7 @@
 /**
  * Divides the events of program nodes into steps. It reads only the log, so it works for runs that cannot be repeated.
  */
-import { stepTypesMax } from "../../../application/contract/step-views.ts";
+import { stepTypesMax } from "../../../contract/step-views.ts";
 import { countLeading } from "../../../shared/count-leading.ts";
 import { kindId, offsetOf } from "../../../shared/events/event-record.ts";
 import { crashReasons, type EventKind } from "../../../shared/events/event-schema.ts";

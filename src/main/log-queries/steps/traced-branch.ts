@@ -2,7 +2,7 @@
  * The tapes of one branch and their lines, each made only as far as queries need. Interleaved queries share the work, so
  * each looks again after it has yielded. None may wait for another: a reader runs only one until that yields.
  */
-import type { LineProblem, StepPlace } from "../../../application/contract/line-views.ts";
+import type { LineProblem, StepPlace } from "../../../contract/line-views.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { installedEngines } from "../../../core/sandbox/sandbox-engine.ts";
 import { countLeading } from "../../../shared/count-leading.ts";

@@ -1,7 +1,7 @@
 /** A learner's record as the body of the platform's copy: a checksum, and a progress file in zstd and base64. */
 import { constants, zstdCompressSync, zstdDecompressSync } from "node:zlib";
-import type { CallReply } from "../../../application/contract/calls.ts";
-import { progressLimits } from "../../../application/contract/progress-calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import { progressLimits } from "../../../contract/progress-calls.ts";
 import { isProgramAction, type LessonAction } from "../../../application/lesson/progress/action-log.ts";
 import { bodyCharsMax, type UnreadableCopy } from "../../../application/platform/copy-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";

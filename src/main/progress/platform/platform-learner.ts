@@ -1,7 +1,7 @@
 /** The one learner of a library on a learning platform. Merges are unions, so their order does not matter. */
 import { join } from "node:path";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import { type LearnerView, normaliseNames } from "../../../application/contract/progress-calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
+import { type LearnerView, normaliseNames } from "../../../contract/progress-calls.ts";
 import { isSameName, knownNames } from "../../../application/learner/learner-names.ts";
 import { unlessInvalid } from "../../../shared/errors.ts";
 import { removeSync } from "../../files/held-file.ts";

@@ -5,7 +5,7 @@
  */
 
 import { availableParallelism } from "node:os";
-import type { CouplingReport } from "../../../application/contract/coupling.ts";
+import type { CouplingReport } from "../../../contract/coupling.ts";
 import { threadEntry } from "../thread-entry.ts";
 import { type CouplingOptions, measureCoupling } from "./coupling-measure.ts";
 

@@ -8,7 +8,7 @@
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
-import type { CouplingReport } from "../../../application/contract/coupling.ts";
+import type { CouplingReport } from "../../../contract/coupling.ts";
 import { type CouplingTask, multiplyRows, wordOffsets } from "./coupling-thread.ts";
 
 export interface CouplingOptions {

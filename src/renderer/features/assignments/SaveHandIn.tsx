@@ -3,7 +3,7 @@
 import { Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import type { Assignment } from "../../../application/assignment/assignment.ts";
-import { describeAttachments } from "../../../application/session/attachment-text.ts";
+import { describeAttachments } from "../../../shared/session/attachment-text.ts";
 import { isDesktop } from "../../connection/transport.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";

@@ -5,7 +5,7 @@
 
 import { Copy, Play, Square } from "lucide-react";
 import { Fragment, type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
-import type { SweepView } from "../../../application/contract/batch-calls.ts";
+import type { SweepView } from "../../../contract/batch-calls.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { joinShellWords, type ShellFamily } from "../../../shared/text/shell-words.ts";

@@ -1,7 +1,7 @@
 /** The answer to the chosen question: its headline, its curve or table, and the ways to keep it. */
 import { Check, FilePlus, Play, Square } from "lucide-react";
 import { type FormEvent, type ReactElement, useState } from "react";
-import { noteCharsMax } from "../../../application/contract/session-calls.ts";
+import { noteCharsMax } from "../../../contract/session-calls.ts";
 import { curveSvg } from "../../../drawing/curve.ts";
 import { palettes } from "../../../drawing/palette.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";

@@ -1,8 +1,8 @@
 /** The plot of a sweep with its legend and the selected run. The pointer or the keyboard selects a run and opens it. */
 import { Download } from "lucide-react";
 import { type KeyboardEvent, type MouseEvent, type ReactElement, useEffect, useReducer, useRef } from "react";
-import { rowResult, rowResultLabels, type SweepRow } from "../../../application/batch/sweep-row.ts";
-import { runAt } from "../../../application/batch/sweep-spec.ts";
+import { rowResult, rowResultLabels, type SweepRow } from "../../../shared/batch/sweep-row.ts";
+import { runAt } from "../../../shared/batch/sweep-spec.ts";
 import { useTextScale } from "../../drawing/use-text-scale.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { useApp, useRun } from "../../parts/context.ts";

@@ -1,7 +1,7 @@
 /** The plot's alternative: for each combination, how often each check fails, and the spread of the shown value. */
 import type { ReactElement } from "react";
-import { inconclusiveResults } from "../../../application/batch/sweep-row.ts";
-import { formatShare } from "../../../application/batch/sweep-summary.ts";
+import { inconclusiveResults } from "../../../shared/batch/sweep-row.ts";
+import { formatShare } from "../../../shared/batch/sweep-summary.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";

@@ -5,9 +5,9 @@
 import "../../drawing/language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import type { RowResult } from "../../../application/batch/sweep-row.ts";
-import { runCount } from "../../../application/batch/sweep-spec.ts";
-import { formatShare } from "../../../application/batch/sweep-summary.ts";
+import type { RowResult } from "../../../shared/batch/sweep-row.ts";
+import { runCount } from "../../../shared/batch/sweep-spec.ts";
+import { formatShare } from "../../../shared/batch/sweep-summary.ts";
 import type { Point } from "../../../drawing/geometry/points.ts";
 import { required } from "../../../shared/errors.ts";
 import { chartFontPx, sansFont } from "../../drawing/fonts.ts";

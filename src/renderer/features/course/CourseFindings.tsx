@@ -1,7 +1,7 @@
 /** Lists the problems of a course, and compares the teacher's own lessons in it with their runs. */
 import { OctagonX, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";

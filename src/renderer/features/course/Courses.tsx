@@ -1,9 +1,9 @@
 /** The top of the start page: each installed course in the teacher's order, then the assignments of no course. */
 import { ArrowRight, BookOpen, CircleCheck, FlaskConical, Info, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect, useReducer, useState } from "react";
-import { describeUnmetNeeds } from "../../../application/contract/capabilities.ts";
-import type { CourseView, SuppliedEdition } from "../../../application/contract/course-calls.ts";
-import { builtInNeeds } from "../../../application/contract/material-needs.ts";
+import { describeUnmetNeeds } from "../../../contract/capabilities.ts";
+import type { CourseView, SuppliedEdition } from "../../../contract/course-calls.ts";
+import { builtInNeeds } from "../../../contract/material-needs.ts";
 import { type CourseItem, itemKey } from "../../../application/course/course.ts";
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";

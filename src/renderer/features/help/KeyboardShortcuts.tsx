@@ -9,7 +9,7 @@ import {
 	listKeys,
 	type WindowActionEntry,
 	windowActions,
-} from "../../../application/contract/window-actions.ts";
+} from "../../../contract/window-actions.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";

@@ -5,8 +5,8 @@
 
 import { ArrowRight } from "lucide-react";
 import { type ReactElement, useId, useState } from "react";
-import { programNeeds } from "../../../application/contract/material-needs.ts";
-import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
+import { programNeeds } from "../../../contract/material-needs.ts";
+import { labTemplates } from "../../../lab-editor/palette/templates.ts";
 import { importFiles, showOpenedFile } from "../../app/import-files.ts";
 import { uploadOwnLab } from "../../app/own-labs.ts";
 import { useApp } from "../../parts/context.ts";

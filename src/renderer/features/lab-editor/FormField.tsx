@@ -3,17 +3,17 @@
  * below it. A field whose value is a parameter shows and edits the parameter's default.
  */
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useId, useRef, useState } from "react";
-import { adjustableField, defaultField } from "../../../application/lab-editor/edits/parameter-edits.ts";
-import { isJitter, quantityOf } from "../../../application/lab-editor/forms/field-quantity.ts";
+import { adjustableField, defaultField } from "../../../lab-editor/edits/parameter-edits.ts";
+import { isJitter, quantityOf } from "../../../lab-editor/forms/field-quantity.ts";
 import {
 	canAnswerSetting,
 	type NodeTest,
 	targetOptions,
-} from "../../../application/lab-editor/forms/target-options.ts";
-import type { Field, Outline } from "../../../application/lab-editor/model.ts";
-import { entryOfPath } from "../../../application/lab-editor/outline.ts";
-import { asList, isRawMap, rawAt, stringsAt } from "../../../application/lab-editor/raw-data.ts";
-import { completeField } from "../../../application/lab-editor/text/completion.ts";
+} from "../../../lab-editor/forms/target-options.ts";
+import type { Field, Outline } from "../../../lab-editor/model.ts";
+import { entryOfPath } from "../../../lab-editor/outline.ts";
+import { asList, isRawMap, rawAt, stringsAt } from "../../../lab-editor/raw-data.ts";
+import { completeField } from "../../../lab-editor/text/completion.ts";
 import { QuantityInput } from "../../parts/QuantityInput.tsx";
 import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { strings } from "../../strings.ts";

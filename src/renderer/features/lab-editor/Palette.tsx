@@ -22,13 +22,13 @@ import {
 	Vote,
 } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useMemo, useState } from "react";
-import { paletteParts } from "../../../application/lab-editor/palette/palette.ts";
+import { paletteParts } from "../../../lab-editor/palette/palette.ts";
 import {
 	type PaletteEntry,
 	type PaletteItem,
 	type PaletteSection,
 	paletteEntries,
-} from "../../../application/lab-editor/palette/palette-entries.ts";
+} from "../../../lab-editor/palette/palette-entries.ts";
 import { palettes } from "../../../drawing/palette.ts";
 import { nodeSymbolUrl } from "../../../drawing/topology/node-symbol.ts";
 import { serviceCategories } from "../../../shared/lab/service-categories.ts";

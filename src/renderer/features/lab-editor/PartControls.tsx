@@ -1,10 +1,10 @@
 /** Controls beside a node's settings that change the system around it: its size, and the witness of a pair. */
 import { Minus, Plus } from "lucide-react";
 import type { ReactElement } from "react";
-import { isResizable, sharedClusters, witnessOf } from "../../../application/lab-editor/forms/part-facts.ts";
-import type { Outline, OutlineEntry } from "../../../application/lab-editor/model.ts";
-import { entryOfPath } from "../../../application/lab-editor/outline.ts";
-import { rawAt } from "../../../application/lab-editor/raw-data.ts";
+import { isResizable, sharedClusters, witnessOf } from "../../../lab-editor/forms/part-facts.ts";
+import type { Outline, OutlineEntry } from "../../../lab-editor/model.ts";
+import { entryOfPath } from "../../../lab-editor/outline.ts";
+import { rawAt } from "../../../lab-editor/raw-data.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { nodesMax } from "../../../shared/plan/plan.ts";
 import { IconButton } from "../../parts/IconButton.tsx";

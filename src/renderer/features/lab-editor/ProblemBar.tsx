@@ -2,10 +2,10 @@
 import { ArrowRightCircle, ChevronRight, CircleAlert, CircleCheck, type LucideIcon, TriangleAlert } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
 import { flushSync } from "react-dom";
-import { findEmptyRegion, findNextSteps, type NextStep } from "../../../application/lab-editor/advice/next-steps.ts";
-import { findOrphan } from "../../../application/lab-editor/advice/orphans.ts";
-import type { Catalogue, Outline } from "../../../application/lab-editor/model.ts";
-import { entryOfPath } from "../../../application/lab-editor/outline.ts";
+import { findEmptyRegion, findNextSteps, type NextStep } from "../../../lab-editor/advice/next-steps.ts";
+import { findOrphan } from "../../../lab-editor/advice/orphans.ts";
+import type { Catalogue, Outline } from "../../../lab-editor/model.ts";
+import { entryOfPath } from "../../../lab-editor/outline.ts";
 import { listNames } from "../../../shared/lab/service-calls.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";

@@ -5,7 +5,7 @@ import * as Tabs from "@radix-ui/react-tabs";
 import { CircleAlert, Plus } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import type { Field, FieldGroup, LabEdit, Outline, OutlineEntry } from "../../../application/lab-editor/model.ts";
+import type { Field, FieldGroup, LabEdit, Outline, OutlineEntry } from "../../../lab-editor/model.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { FormField } from "./FormField.tsx";

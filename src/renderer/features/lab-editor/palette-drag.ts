@@ -1,9 +1,9 @@
 /** The palette item that a drag carries to the plan, and the edit that adds it. */
 
-import { joinNoteOf } from "../../../application/lab-editor/forms/part-facts.ts";
-import type { OutlineEntry, Point } from "../../../application/lab-editor/model.ts";
-import { paletteParts } from "../../../application/lab-editor/palette/palette.ts";
-import type { PaletteItem } from "../../../application/lab-editor/palette/palette-entries.ts";
+import { joinNoteOf } from "../../../lab-editor/forms/part-facts.ts";
+import type { OutlineEntry, Point } from "../../../lab-editor/model.ts";
+import { paletteParts } from "../../../lab-editor/palette/palette.ts";
+import type { PaletteItem } from "../../../lab-editor/palette/palette-entries.ts";
 import type { Drop } from "./state/editing-state.ts";
 import type { LabEditing } from "./state/lab-editing.ts";
 

@@ -1,6 +1,6 @@
 /** Turns drags and drops on the plan into edits, such that everything else stays where it is drawn. Pure. */
 
-import type { LabEdit, Point as Position } from "../../../application/lab-editor/model.ts";
+import type { LabEdit, Point as Position } from "../../../lab-editor/model.ts";
 import { centreOf, contains, inflate, nearestIn } from "../../../drawing/geometry/boxes.ts";
 import { distance, type Point } from "../../../drawing/geometry/points.ts";
 import {

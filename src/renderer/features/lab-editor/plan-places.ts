@@ -3,7 +3,7 @@
  * their own. Pure.
  */
 
-import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../application/lab-editor/model.ts";
+import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../lab-editor/model.ts";
 import { type Box, boxAround, contains, inflate, type Size } from "../../../drawing/geometry/boxes.ts";
 import { distance, type Point } from "../../../drawing/geometry/points.ts";
 import { toCanvas, toUnit } from "../../../drawing/topology/topology-layout.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { applyEdit } from "../../../application/lab-editor/edits/apply-edit.ts";
-import type { LabEdit, Outline } from "../../../application/lab-editor/model.ts";
-import { readOutline } from "../../../application/lab-editor/outline.ts";
-import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
+import { applyEdit } from "../../../lab-editor/edits/apply-edit.ts";
+import type { LabEdit, Outline } from "../../../lab-editor/model.ts";
+import { readOutline } from "../../../lab-editor/outline.ts";
+import { labTemplates } from "../../../lab-editor/palette/templates.ts";
 import { type Box, centreOf, contains } from "../../../drawing/geometry/boxes.ts";
 import { distance, type Point } from "../../../drawing/geometry/points.ts";
 import { centroid } from "../../../drawing/topology/topology-model.ts";

@@ -1,7 +1,7 @@
 /** Places the parts of a lab's outline with the shared topology layout. Pure. */
 
-import type { Outline, OutlineEdge, OutlineVertex } from "../../../application/lab-editor/model.ts";
-import { latencyLabel } from "../../../application/lab-editor/outline.ts";
+import type { Outline, OutlineEdge, OutlineVertex } from "../../../lab-editor/model.ts";
+import { latencyLabel } from "../../../lab-editor/outline.ts";
 import {
 	type Box,
 	boundingBox,

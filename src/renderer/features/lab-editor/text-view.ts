@@ -9,7 +9,7 @@ import { indentUnit } from "@codemirror/language";
 import { lintKeymap, setDiagnostics } from "@codemirror/lint";
 import type { Extension } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
-import { completeAt } from "../../../application/lab-editor/text/completion.ts";
+import { completeAt } from "../../../lab-editor/text/completion.ts";
 import { findPanel } from "../../parts/code/find-panel.ts";
 import { lineMarks, setLineMarks } from "../../parts/code/line-marks.ts";
 import { mountDocument } from "../../parts/code/mount-document.ts";

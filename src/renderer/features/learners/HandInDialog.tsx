@@ -1,6 +1,6 @@
 /** Shows the answers of a hand-in that was opened as a file, and offers its student to continue with them. */
 import type { ReactElement } from "react";
-import type { HandInView } from "../../../application/contract/progress-calls.ts";
+import type { HandInView } from "../../../contract/progress-calls.ts";
 import { continueWithFile } from "../../app/continue-with-file.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";

@@ -2,7 +2,7 @@
 
 import { Play } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { normaliseNames, progressLimits } from "../../../application/contract/progress-calls.ts";
+import { normaliseNames, progressLimits } from "../../../contract/progress-calls.ts";
 import { isSameName, type LearnerChoice, searchLearners } from "../../../application/learner/learner-names.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import type { LessonPart } from "../../../application/lesson/step-count.ts";

@@ -1,6 +1,6 @@
 /** The drawing of a student's design, which the lab service makes from its text. */
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../contract/calls.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { useApp } from "../../parts/context.ts";
 import { reportRejection } from "../../state/ignore-rejection.ts";

@@ -1,6 +1,6 @@
 /** Dialog that saves marks for a learning platform: into a gradebook CSV that the teacher downloaded, or a new one. */
 import { type ReactElement, useState } from "react";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import type { Gradebook } from "../../../application/marking/gradebooks.ts";
 import { markingLimits } from "../../../application/marking/records.ts";
 import { useApp } from "../../parts/context.ts";

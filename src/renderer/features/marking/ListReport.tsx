@@ -1,6 +1,6 @@
 /** Says how an opened class list was understood. */
 import type { ReactElement } from "react";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 
 export type ListNotes = CallReply<"marking.roster">;
 

@@ -1,6 +1,6 @@
 /** Buttons that open the runs in which a student has written notes. */
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { ignoreRejection } from "../../state/ignore-rejection.ts";
 import { strings } from "../../strings.ts";

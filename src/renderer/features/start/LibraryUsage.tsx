@@ -1,6 +1,6 @@
 /** The library's size, and the buttons that free space. */
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { EmptyTrashButton } from "./EmptyTrashDialog.tsx";

@@ -1,8 +1,8 @@
 /** Deletes a lab or lesson of the library, and lists the deleted ones. */
 import { Trash2, Undo2 } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../application/contract/calls.ts";
-import type { Material } from "../../../application/contract/editor-calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import type { Material } from "../../../contract/editor-calls.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";

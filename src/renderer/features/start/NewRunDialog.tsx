@@ -1,7 +1,7 @@
 /** The new-run dialog: free play or the scenario, variant, seed, parameters and additional commands. */
 import { CircleCheckBig, Dices, Play, SlidersHorizontal, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import type { RunOptions } from "../../../shared/lab/run-flags.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { startAndDismissBanner } from "../../app/own-labs.ts";

@@ -2,7 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Check, CirclePause, CirclePlay, CircleQuestionMark, MoreHorizontal, TriangleAlert } from "lucide-react";
 import type { KeyboardEvent, ReactElement } from "react";
-import type { SessionHit } from "../../../application/contract/session-calls.ts";
+import type { SessionHit } from "../../../contract/session-calls.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";

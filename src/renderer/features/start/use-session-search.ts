@@ -1,6 +1,6 @@
 /** Searches the library's sessions while the user types. The previous results stay until the new ones arrive. */
 import { useEffect, useMemo, useState } from "react";
-import type { SessionHit } from "../../../application/contract/session-calls.ts";
+import type { SessionHit } from "../../../contract/session-calls.ts";
 import { useApp } from "../../parts/context.ts";
 import type { SessionView } from "../../state/contract-types.ts";
 import { LatestRequest } from "../../state/latest-request.ts";

@@ -3,7 +3,7 @@ import { Pencil } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import type { CorrectionChoices } from "../../../application/assignment/correction/correction.ts";
-import type { ReviewedLesson } from "../../../application/contract/assignment-calls.ts";
+import type { ReviewedLesson } from "../../../contract/assignment-calls.ts";
 import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
 import { toKeyCorrections } from "../../../application/marking/question-list.ts";
 import { useApp } from "../../parts/context.ts";

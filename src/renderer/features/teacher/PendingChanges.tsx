@@ -1,7 +1,7 @@
 /** Shows the changes that an assignment has not taken yet, asks for the decisions, and says what they mean. */
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, useCallback } from "react";
-import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
+import type { TeachingItem } from "../../../contract/teaching-calls.ts";
 import { ChangeDecisions } from "../../parts/ChangeDecisions.tsx";
 import { useApp } from "../../parts/context.ts";
 import { useIsTestingSeeds } from "../../parts/SeedTestProgress.tsx";

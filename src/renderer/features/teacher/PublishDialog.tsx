@@ -1,7 +1,7 @@
 /** Publishes a course or an assignment with all its corrections, by default in the form that it had last time. */
 import { type ReactElement, useCallback, useState } from "react";
-import type { CallReply } from "../../../application/contract/calls.ts";
-import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
+import type { TeachingItem } from "../../../contract/teaching-calls.ts";
 import { type Publication, publicationForms } from "../../../application/course/publication.ts";
 import { isDesktop } from "../../connection/transport.ts";
 import { ChangeDecisions, type Decisions } from "../../parts/ChangeDecisions.tsx";

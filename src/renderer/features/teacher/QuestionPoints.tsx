@@ -4,7 +4,7 @@ import { type ReactElement, useState } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import { roundPoints, sumPositive } from "../../../application/assignment/key-criteria.ts";
 import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
-import type { CallRequest } from "../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../contract/calls.ts";
 import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
 import { strings } from "../../strings.ts";
 import type { Points } from "./state/assignment-maker.ts";

@@ -1,6 +1,6 @@
 /** Offers an assignment's pending changes before it is tried or marked. */
 import type { ReactElement } from "react";
-import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
+import type { TeachingItem } from "../../../contract/teaching-calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import type { ItemAction } from "../../shell/app-state.ts";

@@ -2,7 +2,7 @@
 import { BookOpen, ClipboardCheck, Ellipsis, FileText, GraduationCap, Pencil, Send } from "lucide-react";
 import { type ReactElement, useCallback, useState } from "react";
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
-import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
+import type { TeachingItem } from "../../../contract/teaching-calls.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { Menu, MenuItem } from "../../parts/Menu.tsx";

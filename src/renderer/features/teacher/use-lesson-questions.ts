@@ -1,7 +1,7 @@
 /** Loads the questions of the lessons that a teacher has selected for a new assignment. */
 
 import { useEffect, useState } from "react";
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import { useApp } from "../../parts/context.ts";
 
 type LessonQuestions = CallReply<"assignments.questions">["lessons"];

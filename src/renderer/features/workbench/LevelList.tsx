@@ -3,7 +3,7 @@ import { CircleCheck, CircleQuestionMark, CircleX, LoaderCircle, type LucideIcon
 import type { ReactElement } from "react";
 import { levelShareText } from "../../../application/assignment/level-credit.ts";
 import { describeLevels } from "../../../application/assignment/program-verdict.ts";
-import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
+import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
 import { strings } from "../../strings.ts";
 import type { RunningTest, TestReport } from "./state/code-test.ts";
 

@@ -1,6 +1,6 @@
 /** The variables at the selected stop, with those first that have changed since the function's previous stop. */
 import { type ReactElement, useState } from "react";
-import type { StepPlace } from "../../../application/contract/line-views.ts";
+import type { StepPlace } from "../../../contract/line-views.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { wholeText } from "../../../shared/events/preview.ts";
 import { spellingOf } from "../../../shared/projection/program-nodes.ts";

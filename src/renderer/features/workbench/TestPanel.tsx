@@ -1,8 +1,8 @@
 /** The progress of the workbench's test, and its result. */
 
 import type { ReactElement } from "react";
-import { causeLines } from "../../../application/batch/cause-text.ts";
-import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
+import { causeLines } from "../../../shared/batch/cause-text.ts";
+import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
 import { programErrorsCheck } from "../../../shared/check/check.ts";
 import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";

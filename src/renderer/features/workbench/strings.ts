@@ -1,6 +1,6 @@
 /** UI strings for the workbench. */
 
-import type { LineProblem } from "../../../application/contract/line-views.ts";
+import type { LineProblem } from "../../../contract/line-views.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";

@@ -1,6 +1,6 @@
 /** Reads all facts that a run has published, for drawings that show more than the latest values. */
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import { readEventPage } from "../../../application/contract/event-page.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
+import { readEventPage } from "../../../contract/event-page.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 

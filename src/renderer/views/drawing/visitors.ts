@@ -2,7 +2,7 @@
  * What the visitors of a website experience. The servers' load does not show it: a load balancer that caps the load
  * turns visitors away while every server looks healthy. Uses the expressions of checks, as lesson texts do.
  */
-import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import type { Flow } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { usPerSecond } from "../../../shared/units.ts";

@@ -2,7 +2,7 @@
  * Where the copies of single blocks are. No fact says so, so it is read from the messages that store, restore and
  * delete them, and from the faults of drives. Pure.
  */
-import type { PagedEvent } from "../../../application/contract/event-page.ts";
+import type { PagedEvent } from "../../../contract/event-page.ts";
 import type { BlockCopy } from "../../../os/drives/view/lesson.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 

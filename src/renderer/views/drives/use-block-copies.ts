@@ -1,6 +1,6 @@
 /** Hook for the blocks at a run's displayed time: their counts, and the copies of the first few and the first lost one. */
 import { useMemo } from "react";
-import { type PagedEvent, readEventPage } from "../../../application/contract/event-page.ts";
+import { type PagedEvent, readEventPage } from "../../../contract/event-page.ts";
 import { stripesLost, stripesPlaced } from "../../../os/drives/fact-names.ts";
 import { type BlockCopy, type BlockGroup, followedBlocks, groupBlocks } from "../../../os/drives/view/lesson.ts";
 import { selectFacts } from "../../../shared/view/members.ts";

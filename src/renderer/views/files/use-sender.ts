@@ -1,5 +1,5 @@
 /** Hook for the arrow from the server that sent a laptop its file. No fact names that server, so the log is read. */
-import { readEventPage } from "../../../application/contract/event-page.ts";
+import { readEventPage } from "../../../contract/event-page.ts";
 import { fileUseOf, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { Arrow } from "../../../shared/view/shelves.ts";

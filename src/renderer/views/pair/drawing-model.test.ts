@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { labPlan, labText } from "../../../../test/support/runs/lab-run.ts";
-import type { PagedEvent } from "../../../application/contract/event-page.ts";
+import type { PagedEvent } from "../../../contract/event-page.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel } from "../../../core/kernel.ts";

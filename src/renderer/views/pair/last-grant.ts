@@ -1,5 +1,5 @@
 /** Reads a witness's latest vote from its replies, because it publishes no facts. */
-import { type PagedEvent, readEventPage } from "../../../application/contract/event-page.ts";
+import { type PagedEvent, readEventPage } from "../../../contract/event-page.ts";
 import { voteRequestName } from "../../../os/pair/fact-names.ts";
 import type { Grant } from "../../../os/pair/view/votes.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";

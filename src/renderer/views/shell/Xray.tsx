@@ -1,6 +1,6 @@
 /** Trace summary of a request, queried from the event log: which machines served it, when, and with which resources. */
 import { type CSSProperties, type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply } from "../../../contract/calls.ts";
 import { type HistoryEntry, unixLaptopsOf } from "../../../os/shell/view/model.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";

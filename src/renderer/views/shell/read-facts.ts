@@ -1,5 +1,5 @@
 /** Reads the facts with the bytes of a file. They are too large to poll, so they come from the log. No rendering. */
-import { readEventPage } from "../../../application/contract/event-page.ts";
+import { readEventPage } from "../../../contract/event-page.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";

@@ -1,5 +1,5 @@
 /** Joins the library's assignments with one learner's work, for the start page. Pure. */
-import type { AssignmentSummary } from "../../../../application/contract/progress-calls.ts";
+import type { AssignmentSummary } from "../../../../contract/progress-calls.ts";
 import type { AssignedWork } from "../../learners/state/learner.ts";
 import type { HandInStatus } from "./hand-in-status.ts";
 

@@ -3,8 +3,8 @@
  * The rules go by the run's lab, so they also cover saved sessions, their copies and new runs. No rendering.
  */
 import type { Assignment } from "../../../../application/assignment/assignment.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
-import type { AssignmentSummary } from "../../../../application/contract/progress-calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
+import type { AssignmentSummary } from "../../../../contract/progress-calls.ts";
 import { hasPassed } from "../../../state/deadline-passed.ts";
 import type { Learners } from "../../learners/state/learner.ts";
 import { loadHandInStatuses } from "./hand-in-status.ts";

@@ -11,8 +11,8 @@ import { handInEditionOf } from "../../../../application/assignment/hand-in.ts";
 import { withoutPictures } from "../../../../application/assignment/part-pictures.ts";
 import { qualifiedQuestionId } from "../../../../application/assignment/questions.ts";
 import { assignCases } from "../../../../application/assignment/student.ts";
-import type { CallRequest } from "../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { type ResolvedWork, resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import {
 	answeredProgram,

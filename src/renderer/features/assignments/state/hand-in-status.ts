@@ -1,6 +1,6 @@
 /** Finds out whether the hand-in that a student saved last still has all their work. No rendering. */
 import type { Student } from "../../../../application/assignment/student.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { codeDigest } from "../../../../application/lesson/exercise.ts";
 import type { ActionLog } from "../../../../application/lesson/progress/action-log.ts";
 import { compactLog, foldLog } from "../../../../application/lesson/progress/lesson-work.ts";

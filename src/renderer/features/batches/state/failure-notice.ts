@@ -1,6 +1,6 @@
 /** The notice on the run that opens from the failure of a search. Pure. */
 
-import { causeLines, causeNotes, failsUnchanged } from "../../../../application/batch/cause-text.ts";
+import { causeLines, causeNotes, failsUnchanged } from "../../../../shared/batch/cause-text.ts";
 import { failureSentence } from "../../../../shared/failure-text/failure-text.ts";
 import type { SearchFailure } from "../../../../shared/search/search-spec.ts";
 import { strings } from "../../../strings.ts";

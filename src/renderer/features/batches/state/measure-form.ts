@@ -4,7 +4,7 @@ import {
 	parseCounts,
 	parseVisitorRate,
 	type Question,
-} from "../../../../application/batch/question.ts";
+} from "../../../../shared/batch/question.ts";
 
 export interface QuestionFields {
 	readonly counts: string;

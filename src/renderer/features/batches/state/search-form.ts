@@ -1,7 +1,7 @@
 /** The search form: its initial values, and the search that it describes. Pure. */
 
-import { labSearchSpec } from "../../../../application/batch/test-spec.ts";
-import { requireSearchFitsWindow } from "../../../../application/batch/window-limits.ts";
+import { labSearchSpec } from "../../../../shared/batch/test-spec.ts";
+import { requireSearchFitsWindow } from "../../../../shared/batch/window-limits.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { LabDescription } from "../../../../shared/lab/describe.ts";
 import { type FaultKind, faultKindInfo } from "../../../../shared/search/fault-kinds.ts";

@@ -1,6 +1,6 @@
 /** Sums up a finished sweep: the threshold for passing its checks or, if there is none, what it measured. Pure. */
-import { type RowResult, rowResult } from "../../../../application/batch/sweep-row.ts";
-import { runCount } from "../../../../application/batch/sweep-spec.ts";
+import { type RowResult, rowResult } from "../../../../shared/batch/sweep-row.ts";
+import { runCount } from "../../../../shared/batch/sweep-spec.ts";
 import { programErrorsCheck } from "../../../../shared/check/check.ts";
 import { strings } from "../../../strings.ts";
 import { combinationText } from "./sweep-axes.ts";

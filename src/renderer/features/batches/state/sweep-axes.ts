@@ -1,5 +1,5 @@
 /** The varied parameters of a sweep, with their titles and their values in words. Pure. */
-import { combinationAt, type SweepGrid } from "../../../../application/batch/sweep-spec.ts";
+import { combinationAt, type SweepGrid } from "../../../../shared/batch/sweep-spec.ts";
 import type { ParameterDescription } from "../../../../shared/lab/describe.ts";
 import { toPercent } from "../../../../shared/text/quantity-input.ts";
 import { formatDurationText } from "../../../../shared/time-text.ts";

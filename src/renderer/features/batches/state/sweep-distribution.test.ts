@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { SweepLayout, SweepRow } from "../../../../application/batch/sweep-row.ts";
+import type { SweepLayout, SweepRow } from "../../../../shared/batch/sweep-row.ts";
 import {
 	countRuns,
 	distributionOf,

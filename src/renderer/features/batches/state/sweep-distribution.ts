@@ -1,7 +1,7 @@
 /** The distribution of one value over the runs of a sweep, for the plot and the table. Pure. */
 
-import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../../application/batch/sweep-row.ts";
-import { combinationCount } from "../../../../application/batch/sweep-spec.ts";
+import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../../shared/batch/sweep-row.ts";
+import { combinationCount } from "../../../../shared/batch/sweep-spec.ts";
 import { tickLabel, tickStepsUs } from "../../../../drawing/time-scale.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import type { Unit } from "../../../../shared/check/check.ts";

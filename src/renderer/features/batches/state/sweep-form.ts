@@ -6,9 +6,9 @@ import {
 	runCount,
 	type SweepSpec,
 	sweepLimits,
-} from "../../../../application/batch/sweep-spec.ts";
-import { requireSweepFitsWindow } from "../../../../application/batch/window-limits.ts";
-import { offeredMeasures } from "../../../../application/lab-editor/offered-measures.ts";
+} from "../../../../shared/batch/sweep-spec.ts";
+import { requireSweepFitsWindow } from "../../../../shared/batch/window-limits.ts";
+import { offeredMeasures } from "../../../../lab-editor/offered-measures.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import { formatCheckForm } from "../../../../shared/check/check-form.ts";
 import { parseValueExpression } from "../../../../shared/check/value-expression.ts";

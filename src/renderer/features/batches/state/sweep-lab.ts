@@ -1,13 +1,13 @@
 /** What a sweep can vary in a lab, and the sentences of the lab's checks within a sweep. Pure. */
-import type { SweepLayout } from "../../../../application/batch/sweep-row.ts";
+import type { SweepLayout } from "../../../../shared/batch/sweep-row.ts";
 import {
 	type SweepSetting,
 	sweepSettings,
 	withSettingsAsParameters,
-} from "../../../../application/lab-editor/forms/sweep-settings.ts";
-import type { Catalogue } from "../../../../application/lab-editor/model.ts";
-import { readOutline } from "../../../../application/lab-editor/outline.ts";
-import { asText, mapsAt } from "../../../../application/lab-editor/raw-data.ts";
+} from "../../../../lab-editor/forms/sweep-settings.ts";
+import type { Catalogue } from "../../../../lab-editor/model.ts";
+import { readOutline } from "../../../../lab-editor/outline.ts";
+import { asText, mapsAt } from "../../../../lab-editor/raw-data.ts";
 import { programErrorsCheck } from "../../../../shared/check/check.ts";
 import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";
 import { referencePattern } from "../../../../shared/lab/parameters.ts";

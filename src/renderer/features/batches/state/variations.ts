@@ -1,5 +1,5 @@
 /** The values that a sweep tries for one parameter, as the fields of its form. Pure. */
-import { InvalidRangeError, parseValueList } from "../../../../application/batch/value-list.ts";
+import { InvalidRangeError, parseValueList } from "../../../../shared/batch/value-list.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { ParameterDescription } from "../../../../shared/lab/describe.ts";
 import type { QuantityKind } from "../../../../shared/text/quantity-input.ts";

@@ -1,6 +1,6 @@
 /** The state of the teacher's course screen. Every edit is stored at once. No rendering. */
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import type { ClassEffect } from "../../../../application/contract/term-calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
+import type { ClassEffect } from "../../../../contract/term-calls.ts";
 import {
 	applyPlanEdit,
 	type CoursePlan,

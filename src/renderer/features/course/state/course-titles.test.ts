@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
+import type { TeachingItem } from "../../../../contract/teaching-calls.ts";
 import { withDistinctTitles } from "./course-titles.ts";
 
 const lessons = [

@@ -1,5 +1,5 @@
 /** Names the courses of an assignment or a lesson, which tell it from its copies for other terms. Pure. */
-import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
+import type { TeachingItem } from "../../../../contract/teaching-calls.ts";
 import { strings } from "../../../strings.ts";
 
 export const coursesWith = (items: readonly TeachingItem[], assignment: string): readonly string[] =>

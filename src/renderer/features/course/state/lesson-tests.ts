@@ -1,5 +1,5 @@
 /** Compares a course's lessons with their runs, as the lesson editor does. That is slow, so saving never waits for it. */
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import type { CourseItem } from "../../../../application/course/course.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";

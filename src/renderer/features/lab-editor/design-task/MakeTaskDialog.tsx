@@ -1,7 +1,7 @@
 /** Makes a design task from the lab in the editor. */
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
 import { findObstacle } from "../../../../application/design-task/derive-task.ts";
 import { readModelLab } from "../../../../application/design-task/model-lab.ts";
 import { type TaskEdits, taskEdits } from "../../../../application/design-task/task-edits.ts";

@@ -1,8 +1,8 @@
 /** The form for the selected part of a design. It has only the settings that the task leaves open. */
 import { X } from "lucide-react";
 import type { ReactElement } from "react";
-import { nodesOfKind, type ReviewedDesign } from "../../../../application/lab-editor/edits/design-edits.ts";
-import type { Field, OutlineVertex } from "../../../../application/lab-editor/model.ts";
+import { nodesOfKind, type ReviewedDesign } from "../../../../lab-editor/edits/design-edits.ts";
+import type { Field, OutlineVertex } from "../../../../lab-editor/model.ts";
 import { isGiven, isOpenSetting } from "../../../../shared/design/task.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { useStore } from "../../../state/store.ts";

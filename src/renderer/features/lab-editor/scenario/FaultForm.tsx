@@ -1,10 +1,10 @@
 /** The form for the command that is selected on the time track, or for a new one that waits for its target. */
 import { Trash2 } from "lucide-react";
 import type { ReactElement } from "react";
-import { findMissingTarget } from "../../../../application/lab-editor/advice/orphans.ts";
-import { capitalise, commandLabel, type FaultOffer } from "../../../../application/lab-editor/scenario/fault-offers.ts";
-import { canEditPart, type Track } from "../../../../application/lab-editor/scenario/track.ts";
-import { valueFieldOf } from "../../../../application/lab-editor/scenario/value-field.ts";
+import { findMissingTarget } from "../../../../lab-editor/advice/orphans.ts";
+import { capitalise, commandLabel, type FaultOffer } from "../../../../lab-editor/scenario/fault-offers.ts";
+import { canEditPart, type Track } from "../../../../lab-editor/scenario/track.ts";
+import { valueFieldOf } from "../../../../lab-editor/scenario/value-field.ts";
 import { descriptors } from "../../../../shared/command/command.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { strings } from "../../../strings.ts";

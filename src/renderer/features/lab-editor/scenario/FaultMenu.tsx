@@ -9,8 +9,8 @@ import {
 	faultOffers,
 	flattenOffers,
 	type OfferItem,
-} from "../../../../application/lab-editor/scenario/fault-offers.ts";
-import type { Track } from "../../../../application/lab-editor/scenario/track.ts";
+} from "../../../../lab-editor/scenario/fault-offers.ts";
+import type { Track } from "../../../../lab-editor/scenario/track.ts";
 import { descriptors } from "../../../../shared/command/command.ts";
 import type { MenuSection, TargetKind } from "../../../../shared/command/descriptor.ts";
 import { strings } from "../../../strings.ts";

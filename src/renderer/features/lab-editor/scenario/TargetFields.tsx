@@ -10,9 +10,9 @@ import {
 	namedGroups,
 	type PickedTarget,
 	pickedTargetOf,
-} from "../../../../application/lab-editor/scenario/picked-target.ts";
-import type { Scenario } from "../../../../application/lab-editor/scenario/scenario.ts";
-import { canEditPart, type TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
+} from "../../../../lab-editor/scenario/picked-target.ts";
+import type { Scenario } from "../../../../lab-editor/scenario/scenario.ts";
+import { canEditPart, type TrackRow } from "../../../../lab-editor/scenario/track.ts";
 import type { Target } from "../../../../shared/command/addresses.ts";
 import type { CommandTemplate } from "../../../../shared/command/command.ts";
 import { formatTarget, splitTarget } from "../../../../shared/command/command-format.ts";

@@ -1,12 +1,12 @@
 /** The part of a command's form that says when it happens: once, repeatedly, on a condition, or hidden. */
 
 import type { ReactElement } from "react";
-import { conditionKey, offeredConditions } from "../../../../application/lab-editor/scenario/conditions.ts";
-import { hasStanding } from "../../../../application/lab-editor/scenario/dry-run.ts";
-import { capitalise } from "../../../../application/lab-editor/scenario/fault-offers.ts";
-import type { Track, TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
-import { snapStepUs } from "../../../../application/lab-editor/scenario/track-edits.ts";
-import { withUnitOf } from "../../../../application/lab-editor/scenario/value-field.ts";
+import { conditionKey, offeredConditions } from "../../../../lab-editor/scenario/conditions.ts";
+import { hasStanding } from "../../../../lab-editor/scenario/dry-run.ts";
+import { capitalise } from "../../../../lab-editor/scenario/fault-offers.ts";
+import type { Track, TrackRow } from "../../../../lab-editor/scenario/track.ts";
+import { snapStepUs } from "../../../../lab-editor/scenario/track-edits.ts";
+import { withUnitOf } from "../../../../lab-editor/scenario/value-field.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import { type CheckForm, formatCheckForm, readCheckForm } from "../../../../shared/check/check-form.ts";
 import { operatorWords } from "../../../../shared/check/check-sentence.ts";

@@ -1,7 +1,7 @@
 /** The bars of one line of the scenario, and the grips by which the pointer moves them. */
 import { type CSSProperties, type PointerEvent, type ReactElement, useEffect, useState } from "react";
-import type { Extent } from "../../../../application/lab-editor/scenario/dry-run.ts";
-import type { Track, TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
+import type { Extent } from "../../../../lab-editor/scenario/dry-run.ts";
+import type { Track, TrackRow } from "../../../../lab-editor/scenario/track.ts";
 import { type Grip, gripTimes, hasGrip, runShare, shareOf, shiftGrip } from "./bar-geometry.ts";
 import { useScenarioEditing } from "./context.ts";
 import { isLate, rowRemark, rowTiming } from "./row-wording.ts";

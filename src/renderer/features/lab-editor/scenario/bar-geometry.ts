@@ -1,6 +1,6 @@
 /** Places a row's bar on the time track, and turns drags and keys into actions. Pure. */
-import type { Track, TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
-import { snapStepUs, type TrackAction } from "../../../../application/lab-editor/scenario/track-edits.ts";
+import type { Track, TrackRow } from "../../../../lab-editor/scenario/track.ts";
+import { snapStepUs, type TrackAction } from "../../../../lab-editor/scenario/track-edits.ts";
 
 /** The share of the lane that shows the run. The rest stands for all times after its end. */
 export const runShare = 0.92;

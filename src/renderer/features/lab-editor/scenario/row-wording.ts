@@ -1,12 +1,12 @@
 /** The words for a row of the time track. Pure. */
 
-import { conditionText } from "../../../../application/lab-editor/scenario/conditions.ts";
-import { hasStanding, noEffectOf } from "../../../../application/lab-editor/scenario/dry-run.ts";
-import { capitalise, commandLabel } from "../../../../application/lab-editor/scenario/fault-offers.ts";
-import type { Scenario } from "../../../../application/lab-editor/scenario/scenario.ts";
-import { hasParameter, waitUsOf } from "../../../../application/lab-editor/scenario/scenario-line.ts";
-import type { Track, TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
-import { valueFieldOf } from "../../../../application/lab-editor/scenario/value-field.ts";
+import { conditionText } from "../../../../lab-editor/scenario/conditions.ts";
+import { hasStanding, noEffectOf } from "../../../../lab-editor/scenario/dry-run.ts";
+import { capitalise, commandLabel } from "../../../../lab-editor/scenario/fault-offers.ts";
+import type { Scenario } from "../../../../lab-editor/scenario/scenario.ts";
+import { hasParameter, waitUsOf } from "../../../../lab-editor/scenario/scenario-line.ts";
+import type { Track, TrackRow } from "../../../../lab-editor/scenario/track.ts";
+import { valueFieldOf } from "../../../../lab-editor/scenario/value-field.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import { selectNodes } from "../../../../shared/check/check-nodes.ts";
 import type { Target } from "../../../../shared/command/addresses.ts";

@@ -1,5 +1,5 @@
 /** Shows the times of a lab's commands as numbers in one unit, which suits the length of its run. Pure. */
-import { unitIn, withUnitOf } from "../../../../application/lab-editor/scenario/value-field.ts";
+import { unitIn, withUnitOf } from "../../../../lab-editor/scenario/value-field.ts";
 import { formatLabDurationText } from "../../../../shared/time-text.ts";
 import { parseDurationUs, tryParseDurationUs } from "../../../../shared/units.ts";
 

@@ -3,17 +3,17 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Check, ChevronDown, ChevronRight, Plus } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { findOrphan } from "../../../../application/lab-editor/advice/orphans.ts";
+import { findOrphan } from "../../../../lab-editor/advice/orphans.ts";
 import {
 	hasGeneratedSentence,
 	newCheckEdits,
 	offeredInvariants,
-} from "../../../../application/lab-editor/edits/check-edits.ts";
-import { defaultSentence } from "../../../../application/lab-editor/edits/parameter-edits.ts";
-import type { Field, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
-import { type OfferedMeasure, offeredMeasures } from "../../../../application/lab-editor/offered-measures.ts";
-import { nodesWithConfigs } from "../../../../application/lab-editor/outline-plan.ts";
-import { asMap, asText, rawAt } from "../../../../application/lab-editor/raw-data.ts";
+} from "../../../../lab-editor/edits/check-edits.ts";
+import { defaultSentence } from "../../../../lab-editor/edits/parameter-edits.ts";
+import type { Field, Outline, OutlineEntry } from "../../../../lab-editor/model.ts";
+import { type OfferedMeasure, offeredMeasures } from "../../../../lab-editor/offered-measures.ts";
+import { nodesWithConfigs } from "../../../../lab-editor/outline-plan.ts";
+import { asMap, asText, rawAt } from "../../../../lab-editor/raw-data.ts";
 import { type CheckForm, formatCheckForm, readCheckForm } from "../../../../shared/check/check-form.ts";
 import { checkSentence } from "../../../../shared/check/check-sentence.ts";
 import { required } from "../../../../shared/errors.ts";

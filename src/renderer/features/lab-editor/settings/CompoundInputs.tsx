@@ -1,9 +1,9 @@
 /** The controls of settings that consist of several values: a jitter, the ends of a link, and weights. */
 import { Plus, X } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { canAnswerSetting, targetOptions } from "../../../../application/lab-editor/forms/target-options.ts";
-import type { Field } from "../../../../application/lab-editor/model.ts";
-import { asMap, asText, rawAt, stringsAt } from "../../../../application/lab-editor/raw-data.ts";
+import { canAnswerSetting, targetOptions } from "../../../../lab-editor/forms/target-options.ts";
+import type { Field } from "../../../../lab-editor/model.ts";
+import { asMap, asText, rawAt, stringsAt } from "../../../../lab-editor/raw-data.ts";
 import type { PlainValue } from "../../../../shared/codec.ts";
 import { tryParseNumber } from "../../../../shared/text/typed-text.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";

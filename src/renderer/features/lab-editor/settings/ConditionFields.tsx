@@ -4,10 +4,10 @@ import {
 	type Adjustable,
 	adjustableLimit,
 	defaultField,
-} from "../../../../application/lab-editor/edits/parameter-edits.ts";
-import { quantityOf } from "../../../../application/lab-editor/forms/field-quantity.ts";
-import type { Field, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
-import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
+} from "../../../../lab-editor/edits/parameter-edits.ts";
+import { quantityOf } from "../../../../lab-editor/forms/field-quantity.ts";
+import type { Field, Outline, OutlineEntry } from "../../../../lab-editor/model.ts";
+import { outlinePlan } from "../../../../lab-editor/outline-plan.ts";
 import { canHitLeader, type Operator } from "../../../../shared/check/check.ts";
 import {
 	everyNode,

@@ -7,8 +7,8 @@ import {
 	fixValueEdits,
 	makeParameterEdits,
 	parameterOf,
-} from "../../../../application/lab-editor/edits/parameter-edits.ts";
-import type { LabProblem } from "../../../../application/lab-editor/model.ts";
+} from "../../../../lab-editor/edits/parameter-edits.ts";
+import type { LabProblem } from "../../../../lab-editor/model.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 

@@ -1,8 +1,8 @@
 /** Parts that the forms of the settings pane share. */
 import { Trash2 } from "lucide-react";
 import { type ReactElement, type ReactNode, useMemo } from "react";
-import { fieldGroups } from "../../../../application/lab-editor/forms/fields.ts";
-import type { Field, FieldGroup, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
+import { fieldGroups } from "../../../../lab-editor/forms/fields.ts";
+import type { Field, FieldGroup, Outline, OutlineEntry } from "../../../../lab-editor/model.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { useEditing, useEditingState } from "../context.ts";

@@ -6,7 +6,7 @@ import {
 	type NodeTest,
 	type TargetScope,
 	targetOptions,
-} from "../../../../application/lab-editor/forms/target-options.ts";
+} from "../../../../lab-editor/forms/target-options.ts";
 import { candidatesOf } from "../../../../shared/check/check-form.ts";
 import { strings } from "../../../strings.ts";
 import { useEditingState } from "../context.ts";

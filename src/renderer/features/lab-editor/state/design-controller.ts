@@ -1,8 +1,8 @@
 /** Connects the design that is being edited to the student's log, its test and the run screen. No rendering. */
 
-import { toNewFiles } from "../../../../application/contract/editor-calls.ts";
-import type { Catalogue } from "../../../../application/lab-editor/model.ts";
-import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
+import { toNewFiles } from "../../../../contract/editor-calls.ts";
+import type { Catalogue } from "../../../../lab-editor/model.ts";
+import { outlinePlan } from "../../../../lab-editor/outline-plan.ts";
 import { composeDesign, designFileName, readTask } from "../../../../shared/design/task.ts";
 import { required } from "../../../../shared/errors.ts";
 import { detachFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";

@@ -1,12 +1,12 @@
 /** Edits a design: a lab in which its task decides what may change. No I/O, no rendering. */
 
-import { toFinding } from "../../../../application/lab-editor/advice/check-lab.ts";
+import { toFinding } from "../../../../lab-editor/advice/check-lab.ts";
 import {
 	applyDesignEdits,
 	forAllOfKind,
 	type ReviewedDesign,
 	regionOfNewMachine,
-} from "../../../../application/lab-editor/edits/design-edits.ts";
+} from "../../../../lab-editor/edits/design-edits.ts";
 import type {
 	Catalogue,
 	EditResult,
@@ -14,9 +14,9 @@ import type {
 	LabProblem,
 	OutlineEntry,
 	Point,
-} from "../../../../application/lab-editor/model.ts";
-import { readOutline } from "../../../../application/lab-editor/outline.ts";
-import { asMap, asText, rawAt } from "../../../../application/lab-editor/raw-data.ts";
+} from "../../../../lab-editor/model.ts";
+import { readOutline } from "../../../../lab-editor/outline.ts";
+import { asMap, asText, rawAt } from "../../../../lab-editor/raw-data.ts";
 import { type DesignReview, reviewDesign } from "../../../../shared/design/review.ts";
 import { type DesignTask, isGiven, isOpenSetting } from "../../../../shared/design/task.ts";
 import { listNames } from "../../../../shared/lab/service-calls.ts";

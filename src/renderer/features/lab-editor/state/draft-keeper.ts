@@ -1,6 +1,6 @@
 /** Keeps the unsaved state of one editor in the library, so that it survives a reload and a crash. No rendering. */
 
-import type { LabDocument } from "../../../../application/contract/editor-calls.ts";
+import type { LabDocument } from "../../../../contract/editor-calls.ts";
 import { isPackedPath } from "../../../../shared/program/source-path.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { randomHex } from "../../../state/random-hex.ts";

@@ -1,7 +1,7 @@
 /** What the editor shows of a lab, and the values derived from it. Pure. */
 
-import type { LabEdit, LabProblem, Outline, OutlineEntry, Point } from "../../../../application/lab-editor/model.ts";
-import { asMap, asText } from "../../../../application/lab-editor/raw-data.ts";
+import type { LabEdit, LabProblem, Outline, OutlineEntry, Point } from "../../../../lab-editor/model.ts";
+import { asMap, asText } from "../../../../lab-editor/raw-data.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
 import { isWasmPath } from "../../../../shared/program/source-path.ts";
 import { isMarked, type PickedPart, type PlanMarks, type PlanPicker } from "./plan-picking.ts";

@@ -3,13 +3,13 @@
  * rendering.
  */
 
-import type { CallRequest } from "../../../../application/contract/calls.ts";
-import type { ProgramFile } from "../../../../application/contract/editor-calls.ts";
-import { type LabDocument, labCharsMax, withFiles } from "../../../../application/contract/editor-calls.ts";
-import type { Catalogue } from "../../../../application/lab-editor/model.ts";
-import { readOutline } from "../../../../application/lab-editor/outline.ts";
-import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
-import { starterFor } from "../../../../application/lab-editor/palette/program-template.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
+import type { ProgramFile } from "../../../../contract/editor-calls.ts";
+import { type LabDocument, labCharsMax, withFiles } from "../../../../contract/editor-calls.ts";
+import type { Catalogue } from "../../../../lab-editor/model.ts";
+import { readOutline } from "../../../../lab-editor/outline.ts";
+import { outlinePlan } from "../../../../lab-editor/outline-plan.ts";
+import { starterFor } from "../../../../lab-editor/palette/program-template.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { mayHaveAttachments } from "../../../../shared/lab/attachment-references.ts";
 import { mayHavePrograms } from "../../../../shared/lab/program-references.ts";

@@ -2,8 +2,8 @@
  * Opens and closes the lab editor, moves between it and its runs, and manages the library's labs and drafts. No
  * rendering.
  */
-import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
-import type { Outline } from "../../../../application/lab-editor/model.ts";
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
+import type { Outline } from "../../../../lab-editor/model.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";

@@ -1,9 +1,9 @@
 /** Makes a generated sentence follow its check's condition while that is typed in the lab's text. */
 import { EditorState, type Extension } from "@codemirror/state";
-import { followCheckSentences } from "../../../../application/lab-editor/edits/check-edits.ts";
-import { Draft } from "../../../../application/lab-editor/edits/draft.ts";
-import { Refusal } from "../../../../application/lab-editor/edits/refusal.ts";
-import type { Catalogue, Outline } from "../../../../application/lab-editor/model.ts";
+import { followCheckSentences } from "../../../../lab-editor/edits/check-edits.ts";
+import { Draft } from "../../../../lab-editor/edits/draft.ts";
+import { Refusal } from "../../../../lab-editor/edits/refusal.ts";
+import type { Catalogue, Outline } from "../../../../lab-editor/model.ts";
 
 /** @param lastOutline that of the last readable text before the keystroke */
 export function followSentences(catalogue: Catalogue, lastOutline: () => Outline | null): Extension {

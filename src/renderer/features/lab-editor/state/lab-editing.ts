@@ -3,10 +3,10 @@
  * I/O, no rendering.
  */
 import { Transaction } from "@codemirror/state";
-import { findIdleParts, type IdleParts } from "../../../../application/lab-editor/advice/idle-parts.ts";
-import { isUnfinished } from "../../../../application/lab-editor/advice/next-steps.ts";
-import { applyEdit } from "../../../../application/lab-editor/edits/apply-edit.ts";
-import { inlineParameterEdits, removeCheckEdits } from "../../../../application/lab-editor/edits/parameter-edits.ts";
+import { findIdleParts, type IdleParts } from "../../../../lab-editor/advice/idle-parts.ts";
+import { isUnfinished } from "../../../../lab-editor/advice/next-steps.ts";
+import { applyEdit } from "../../../../lab-editor/edits/apply-edit.ts";
+import { inlineParameterEdits, removeCheckEdits } from "../../../../lab-editor/edits/parameter-edits.ts";
 import type {
 	Catalogue,
 	EditResult,
@@ -15,8 +15,8 @@ import type {
 	LabProblem,
 	OutlineEntry,
 	OutlineVertex,
-} from "../../../../application/lab-editor/model.ts";
-import { entryAt, readOutline } from "../../../../application/lab-editor/outline.ts";
+} from "../../../../lab-editor/model.ts";
+import { entryAt, readOutline } from "../../../../lab-editor/outline.ts";
 import type { Path } from "../../../../shared/lab/problems.ts";
 import { programService } from "../../../../shared/program/program.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";

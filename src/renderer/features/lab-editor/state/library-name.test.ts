@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labTemplates } from "../../../../application/lab-editor/palette/templates.ts";
+import { labTemplates } from "../../../../lab-editor/palette/templates.ts";
 import { freeLabName, libraryName } from "./library-name.ts";
 
 test.each(["week-3", "election-review", "week-facade"])("a lab is saved under the id %s of its author", (id) => {

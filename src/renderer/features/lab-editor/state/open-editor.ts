@@ -3,8 +3,8 @@
  * rendering.
  */
 
-import { type LabDocument, newLabDocument } from "../../../../application/contract/editor-calls.ts";
-import { labTemplates, newLabText } from "../../../../application/lab-editor/palette/templates.ts";
+import { type LabDocument, newLabDocument } from "../../../../contract/editor-calls.ts";
+import { labTemplates, newLabText } from "../../../../lab-editor/palette/templates.ts";
 import type { LabSource } from "../../../shell/editor-route.ts";
 import { loadCatalogue } from "../../../state/service-catalogue.ts";
 import { strings } from "../../../strings.ts";

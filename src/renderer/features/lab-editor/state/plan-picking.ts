@@ -1,5 +1,5 @@
 /** Lets a form ask for nodes and links on the plan, and highlight them there. Pure. */
-import type { IdleParts } from "../../../../application/lab-editor/advice/idle-parts.ts";
+import type { IdleParts } from "../../../../lab-editor/advice/idle-parts.ts";
 
 export type LinkEnds = readonly [string, string];
 

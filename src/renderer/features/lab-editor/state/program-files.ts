@@ -3,9 +3,9 @@
  * rendering.
  */
 
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import { type ProgramFile, toNewFiles } from "../../../../application/contract/editor-calls.ts";
-import { starterPath, starterSource } from "../../../../application/lab-editor/palette/program-template.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
+import { type ProgramFile, toNewFiles } from "../../../../contract/editor-calls.ts";
+import { starterPath, starterSource } from "../../../../lab-editor/palette/program-template.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { isAttachmentPath } from "../../../../shared/program/source-path.ts";
 

@@ -3,9 +3,9 @@
  * lab's text stays the only source; the track is derived from it again after every change. No rendering.
  */
 
-import { matching } from "../../../../application/lab-editor/lab-graph.ts";
-import type { LabEdit, Outline } from "../../../../application/lab-editor/model.ts";
-import type { FaultOffer } from "../../../../application/lab-editor/scenario/fault-offers.ts";
+import { matching } from "../../../../lab-editor/lab-graph.ts";
+import type { LabEdit, Outline } from "../../../../lab-editor/model.ts";
+import type { FaultOffer } from "../../../../lab-editor/scenario/fault-offers.ts";
 import {
 	endsFor,
 	isStanding,
@@ -16,10 +16,10 @@ import {
 	type PickedTarget,
 	pickedTargetOf,
 	toggleMembers,
-} from "../../../../application/lab-editor/scenario/picked-target.ts";
-import { readScenario } from "../../../../application/lab-editor/scenario/scenario.ts";
-import { buildTrack, type Track, type TrackRow } from "../../../../application/lab-editor/scenario/track.ts";
-import { editsFor, type TrackAction } from "../../../../application/lab-editor/scenario/track-edits.ts";
+} from "../../../../lab-editor/scenario/picked-target.ts";
+import { readScenario } from "../../../../lab-editor/scenario/scenario.ts";
+import { buildTrack, type Track, type TrackRow } from "../../../../lab-editor/scenario/track.ts";
+import { editsFor, type TrackAction } from "../../../../lab-editor/scenario/track-edits.ts";
 import { descriptors } from "../../../../shared/command/command.ts";
 import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import { nodeName, verticesOf } from "../../../../shared/command/command-targets.ts";

@@ -1,6 +1,6 @@
 /** UI strings of the dialog that makes a design task from a lab. */
 
-import type { Push } from "../../../../application/contract/pushes.ts";
+import type { Push } from "../../../../contract/pushes.ts";
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
 import { designLevels } from "../../../../shared/design/levels.ts";
 import { pluralise } from "../../../../shared/plural.ts";

@@ -1,5 +1,5 @@
 /** Texts of the lab editor's palette, and of the controls of ready-wired parts. */
-import type { PaletteSection } from "../../../../application/lab-editor/palette/palette-entries.ts";
+import type { PaletteSection } from "../../../../lab-editor/palette/palette-entries.ts";
 
 const sections: { readonly [section in PaletteSection]: string } = {
 	ready: "Ready-wired parts",

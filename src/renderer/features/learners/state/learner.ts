@@ -4,15 +4,15 @@
  */
 
 import type { Student } from "../../../../application/assignment/student.ts";
-import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import type {
 	LearnerView,
 	LessonProgress,
 	LogKey,
 	UnreadableFile,
-} from "../../../../application/contract/progress-calls.ts";
-import { normaliseNames } from "../../../../application/contract/progress-calls.ts";
+} from "../../../../contract/progress-calls.ts";
+import { normaliseNames } from "../../../../contract/progress-calls.ts";
 import { knownNames, ownerIdOf } from "../../../../application/learner/learner-names.ts";
 import type { ActionLog, LessonLogStore } from "../../../../application/lesson/progress/action-log.ts";
 import { assert, required } from "../../../../shared/errors.ts";

@@ -1,6 +1,6 @@
 /** Adds examples, files and recorded solutions to the edited lesson. Each change of the text is one undo step. */
 
-import { freeName } from "../../../../application/lab-editor/edits/free-name.ts";
+import { freeName } from "../../../../lab-editor/edits/free-name.ts";
 import { pathInLanguage } from "../../../../application/lesson/parsing/alternative-lab.ts";
 import {
 	describeNamesakes,

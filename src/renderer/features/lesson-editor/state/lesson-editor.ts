@@ -1,7 +1,7 @@
 /** One lesson in the editor: its texts and files, their checks, the draft and saving. No rendering. */
 
 import { EditorState, type Transaction } from "@codemirror/state";
-import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
 import { isPicturePath } from "../../../../application/lesson/pictures/picture-paths.ts";
 import {
 	documentLimits,

@@ -1,5 +1,5 @@
 /** Opens and closes the lesson editor, and manages its drafts. No rendering. */
-import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
 import {
 	documentLimits,
 	isSiblingName,

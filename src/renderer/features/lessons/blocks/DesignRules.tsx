@@ -1,6 +1,6 @@
 /** What a design task demands: its checks, and the faults to survive. */
 import { Fragment, type ReactElement, useMemo } from "react";
-import { asText, mapsAt } from "../../../../application/lab-editor/raw-data.ts";
+import { asText, mapsAt } from "../../../../lab-editor/raw-data.ts";
 import { labTextOf, type ProgramBlock } from "../../../../application/lesson/exercise.ts";
 import { readTask } from "../../../../shared/design/task.ts";
 import { strings } from "../../../strings.ts";

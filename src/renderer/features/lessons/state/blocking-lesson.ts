@@ -1,5 +1,5 @@
 /** Finds the practice lesson that still hides the fault in a lab's runs. No rendering. */
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import {
 	hasOpenFaultQuestion,

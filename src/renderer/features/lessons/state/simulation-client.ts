@@ -3,7 +3,7 @@
  * class sends them to the lab service (the simulation backend) and caches the results.
  */
 import { LRUCache } from "lru-cache";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import type { Simulated, SimulationResult } from "../../../../application/lesson/progress/simulation.ts";
 import { expressionsInLesson } from "../../../../application/lesson/text/expressions.ts";

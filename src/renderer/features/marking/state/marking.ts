@@ -3,9 +3,9 @@
  * the marking screen.
  */
 
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
-import { uploadPartBytesMax } from "../../../../application/contract/file-calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
+import { uploadPartBytesMax } from "../../../../contract/file-calls.ts";
 import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../application/marking/attempts.ts";
 import {
 	type ClassResults,

@@ -1,7 +1,7 @@
 /** Decides when a course counts as completed on a learning platform. Pure. */
-import type { Capability } from "../../../../application/contract/capabilities.ts";
-import { builtInNeeds } from "../../../../application/contract/material-needs.ts";
-import type { AssignmentSummary, LearnerView } from "../../../../application/contract/progress-calls.ts";
+import type { Capability } from "../../../../contract/capabilities.ts";
+import { builtInNeeds } from "../../../../contract/material-needs.ts";
+import type { AssignmentSummary, LearnerView } from "../../../../contract/progress-calls.ts";
 import type { CourseItem } from "../../../../application/course/course.ts";
 
 export interface CourseMaterial {

@@ -6,8 +6,8 @@
  * nothing, and it gives up on work that it could not send soon: only a new visit can merge that with a newer copy.
  * A commit can also succeed without storing anything, so the status is at best `sent`.
  */
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { formatCopy, parseCopy, type UnreadableCopy } from "../../../../application/platform/copy-text.ts";
 import { getValue, type PlatformLaunch, succeeded } from "../../../../application/platform/scorm.ts";
 import { Store } from "../../../state/store.ts";

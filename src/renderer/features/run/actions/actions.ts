@@ -2,7 +2,7 @@
  * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a
  * command, a command prefix, a submenu or a pure UI action such as inspect. Pure.
  */
-import type { RunMode } from "../../../../application/contract/window-actions.ts";
+import type { RunMode } from "../../../../contract/window-actions.ts";
 import type { CommandKind } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
 import type { FaultState } from "../../../../shared/health/active-faults.ts";

@@ -3,7 +3,7 @@
  * their sections and adds the actions that are not commands. Pure.
  */
 
-import { singleRunModes } from "../../../../application/contract/window-actions.ts";
+import { singleRunModes } from "../../../../contract/window-actions.ts";
 import { isLost } from "../../../../drawing/flights.ts";
 import type { LinkDirection } from "../../../../shared/command/addresses.ts";
 import { type Command, type CommandKind, commandKinds, descriptors } from "../../../../shared/command/command.ts";

@@ -1,7 +1,7 @@
 /** Menu, More, Go to and the menu of branches are short in every state, and lead to all that release 0.8 had there. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { labIds, labPlan } from "../../../../../test/support/runs/lab-run.ts";
-import { type RunMode, runModes } from "../../../../application/contract/window-actions.ts";
+import { type RunMode, runModes } from "../../../../contract/window-actions.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { initialRunState } from "../state/run-state.ts";

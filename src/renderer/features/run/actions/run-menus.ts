@@ -1,5 +1,5 @@
 /** The menus of the run screen that belong to no target, as data: Menu, More, Go to and the branches. No rendering. */
-import type { WindowActionId } from "../../../../application/contract/window-actions.ts";
+import type { WindowActionId } from "../../../../contract/window-actions.ts";
 import { roleResolver } from "../../../../os/profiles.ts";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
 import type { AppController } from "../../../app/app-controller.ts";

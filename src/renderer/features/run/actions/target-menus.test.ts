@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../../../test/support/kernel/tiny-plan.ts";
 import { labIds, labPlan } from "../../../../../test/support/runs/lab-run.ts";
-import { runModes } from "../../../../application/contract/window-actions.ts";
+import { runModes } from "../../../../contract/window-actions.ts";
 import { noNodeFaults } from "../../../../shared/events/node-faults.ts";
 import { type LinkView, type NodeView, unchangedHardware } from "../../../../shared/events/snapshot.ts";
 import type { FaultState } from "../../../../shared/health/active-faults.ts";

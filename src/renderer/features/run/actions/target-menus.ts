@@ -1,5 +1,5 @@
 /** The context menu of any target: its commands, with the items that depend on the rest of the cluster. Pure. */
-import type { RunMode } from "../../../../application/contract/window-actions.ts";
+import type { RunMode } from "../../../../contract/window-actions.ts";
 import type { Repair } from "../../../../shared/health/active-faults.ts";
 import { strings } from "../../../strings.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";

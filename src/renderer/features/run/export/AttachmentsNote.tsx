@@ -1,6 +1,6 @@
 /** Names the user's own files that go with an export. */
 import type { ReactElement } from "react";
-import { describeAttachments } from "../../../../application/session/attachment-text.ts";
+import { describeAttachments } from "../../../../shared/session/attachment-text.ts";
 import { useRun } from "../../../parts/context.ts";
 import { usePreview } from "./use-preview.ts";
 

@@ -1,7 +1,7 @@
 /** The export dialog's pane for the session file and the formats of other programs. */
 
 import type { ReactElement } from "react";
-import { carriesAttachments } from "../../../../application/session/attachment-text.ts";
+import { carriesAttachments } from "../../../../shared/session/attachment-text.ts";
 import { formatShortDuration } from "../../../../shared/time-text.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { useApp, useRun } from "../../../parts/context.ts";

@@ -1,7 +1,7 @@
 /** The export dialog's pane for a replay. It previews the cluster that the replay opens with. */
 
 import type { ReactElement } from "react";
-import { replayWarning } from "../../../../application/contract/capabilities.ts";
+import { replayWarning } from "../../../../contract/capabilities.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";

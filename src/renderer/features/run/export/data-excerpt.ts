@@ -1,5 +1,5 @@
 /** Turns the first bytes of an exported file into lines to read. No DOM access. */
-import type { ExportFormat } from "../../../../application/session/export-formats.ts";
+import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
 
 export const excerptBytes = 16_384;
 const linesMax = 60;

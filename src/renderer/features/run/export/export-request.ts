@@ -1,7 +1,7 @@
 /** Builds the requests for an export and its preview. */
-import type { CallRequest } from "../../../../application/contract/calls.ts";
-import { previewBytesMax } from "../../../../application/contract/export-calls.ts";
-import type { ExportFormat } from "../../../../application/session/export-formats.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
+import { previewBytesMax } from "../../../../contract/export-calls.ts";
+import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";

@@ -1,6 +1,6 @@
 /** Saves a previewed picture, or copies it to the clipboard. */
-import type { CallRequest } from "../../../../application/contract/calls.ts";
-import { type ExportTraits, exportFileName } from "../../../../application/contract/export-name.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
+import { type ExportTraits, exportFileName } from "../../../../contract/export-name.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { isDesktop } from "../../../connection/transport.ts";
 import { strings } from "../../../strings.ts";

@@ -1,5 +1,5 @@
 /** Rasterises an SVG to PNG at print resolution, and copies the SVG's metadata. */
-import { type ExportMetadata, serialiseMetadataAscii } from "../../../../application/session/export-metadata.ts";
+import { type ExportMetadata, serialiseMetadataAscii } from "../../../../shared/session/export-metadata.ts";
 import { required } from "../../../../shared/errors.ts";
 import { insertTextChunks, type PngText, withResolution } from "./png-text.ts";
 

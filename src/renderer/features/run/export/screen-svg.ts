@@ -7,7 +7,7 @@ import {
 	buildExportMetadata,
 	type ExportScope,
 	serialiseMetadataAscii,
-} from "../../../../application/session/export-metadata.ts";
+} from "../../../../shared/session/export-metadata.ts";
 import { timelineSvg, timelineWidthPx } from "../../../../drawing/event-timeline/timeline-svg.ts";
 import { drawingLabels } from "../../../../drawing/labels.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";

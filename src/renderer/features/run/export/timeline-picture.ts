@@ -1,6 +1,6 @@
 /** Draws the timeline of the export dialog: by the lab service, like the command line, unless only the window can. */
 
-import { traitsOf } from "../../../../application/contract/export-name.ts";
+import { traitsOf } from "../../../../contract/export-name.ts";
 import { chosenLanes } from "../../../../drawing/event-timeline/lanes.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { Story } from "../../../../shared/story/story.ts";

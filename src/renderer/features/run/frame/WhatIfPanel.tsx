@@ -1,7 +1,7 @@
 /** The side panel "What if?": the lab's parameters and variants. A change repeats the run beside the original. */
 import { GitCompare } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
 import { capitalise } from "../../../../shared/check/check-sentence.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";

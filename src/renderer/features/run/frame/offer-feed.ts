@@ -1,5 +1,5 @@
 /** Reads the user's commands from the log, and keeps the offer of Try this at the displayed time. No rendering. */
-import { readEventPage } from "../../../../application/contract/event-page.ts";
+import { readEventPage } from "../../../../contract/event-page.ts";
 import { CommandOwnerFold } from "../../../../shared/command/command-owners.ts";
 import { plainCommand } from "../../../../shared/command/command-rule.ts";
 import { loggedCommandOf, parseLoggedRule } from "../../../../shared/command/logged-command.ts";

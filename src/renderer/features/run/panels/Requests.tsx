@@ -2,7 +2,7 @@
 
 import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { traceOrders } from "../../../../application/contract/log-calls.ts";
+import { traceOrders } from "../../../../contract/log-calls.ts";
 import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import type { ConeSide } from "../../../../shared/projection/causal-cone.ts";
 import { formatShortDuration } from "../../../../shared/time-text.ts";

@@ -1,5 +1,5 @@
 /** Offers "Run again with this version" where this version cannot repeat a saved session. */
-import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { Notice } from "../../../state/notices.ts";
 import { strings } from "../../../strings.ts";

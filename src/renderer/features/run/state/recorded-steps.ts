@@ -1,6 +1,6 @@
 /** Steps through the recorded events of a run. No rendering. */
-import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
-import { readEventPage } from "../../../../application/contract/event-page.ts";
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
+import { readEventPage } from "../../../../contract/event-page.ts";
 import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import type { RunSelection } from "./run-selection.ts";
 import { type RunState, shownUs } from "./run-state.ts";

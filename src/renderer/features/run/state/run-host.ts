@@ -1,6 +1,6 @@
 /** The part of the window that a `RunController` depends on. Types only. */
 
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { ScheduledCommand } from "../../../../shared/plan/plan.ts";
 import type { RunView } from "../../../state/contract-types.ts";

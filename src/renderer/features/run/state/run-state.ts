@@ -1,9 +1,9 @@
 /** The window's state for one run (time cursor, snapshots, selection and layout) with pure selectors. */
 
-import type { PagedEvent } from "../../../../application/contract/event-page.ts";
-import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
-import type { RunMode } from "../../../../application/contract/window-actions.ts";
-import type { BranchOrigin, NumberedNote } from "../../../../application/session/note-pins.ts";
+import type { PagedEvent } from "../../../../contract/event-page.ts";
+import type { BranchSummary } from "../../../../contract/log-calls.ts";
+import type { RunMode } from "../../../../contract/window-actions.ts";
+import type { BranchOrigin, NumberedNote } from "../../../../shared/session/note-pins.ts";
 import { initialOrder, type LaneOrder } from "../../../../drawing/event-timeline/lanes.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";

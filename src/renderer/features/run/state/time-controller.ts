@@ -3,7 +3,7 @@
  * acts at once; `RunController` queues the user's actions. No rendering.
  */
 
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
 import { type Speed, toLiveSpeed } from "../../../maths/speed-scale.ts";
 import type { PausedPush, RunView, StatusPush, WaitFor } from "../../../state/contract-types.ts";

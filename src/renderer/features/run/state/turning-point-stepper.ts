@@ -1,6 +1,6 @@
 /** Steps through the faults and other turning points of a run, and says what happened at each. No rendering. */
 
-import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
 import type { TurningPoint } from "../../../../shared/narration/turning-point.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { Store } from "../../../state/store.ts";

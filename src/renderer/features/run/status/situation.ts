@@ -1,5 +1,5 @@
 /** Reads from the run's health whether it works at the displayed time. It counts nothing and finds no causes. Pure. */
-import type { Symptoms } from "../../../../application/contract/cause-calls.ts";
+import type { Symptoms } from "../../../../contract/cause-calls.ts";
 import { outlineLab } from "../../../../drawing/lab-outline.ts";
 import { captionsByName, serviceProfiles } from "../../../../os/profiles.ts";
 import { checkDescription } from "../../../../shared/check/check.ts";

@@ -1,6 +1,6 @@
 /** The timeline's picture of every event, or of their density, in any time base: its scene and hit testing. No React. */
 
-import type { PagedEvent } from "../../../../application/contract/event-page.ts";
+import type { PagedEvent } from "../../../../contract/event-page.ts";
 import type { Band } from "../../../../drawing/bands.ts";
 import { arrowSentence } from "../../../../drawing/event-timeline/arrow-labels.ts";
 import { bandSentence } from "../../../../drawing/event-timeline/band-labels.ts";

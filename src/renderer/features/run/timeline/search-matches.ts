@@ -1,5 +1,5 @@
 /** Memoises which of the visible events match the search. */
-import type { PagedEvent } from "../../../../application/contract/event-page.ts";
+import type { PagedEvent } from "../../../../contract/event-page.ts";
 import { isSearchError, matchesSearch, parseSearch } from "../../../../shared/events/search-query.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { eventText } from "../../../../shared/projection/event-text.ts";

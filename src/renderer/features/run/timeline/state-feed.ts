@@ -1,5 +1,5 @@
 /** Fetches the nodes' states for the timeline's range, only when the range, the lanes or the log have changed. */
-import { readEventPage } from "../../../../application/contract/event-page.ts";
+import { readEventPage } from "../../../../contract/event-page.ts";
 import { chosenLanes, type LaneOrder } from "../../../../drawing/event-timeline/lanes.ts";
 import type { StateTimelineData, TimeSpan } from "../../../../drawing/state-timeline/timeline-data.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";

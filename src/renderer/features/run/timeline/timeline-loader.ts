@@ -2,8 +2,8 @@
  * Fetches the data for the timeline's visible range: individual events and messages if there are few, density buckets
  * otherwise. No canvas access.
  */
-import type { LabClient } from "../../../../application/contract/client.ts";
-import { type EventPage, type PagedEvent, readEventPage } from "../../../../application/contract/event-page.ts";
+import type { LabClient } from "../../../../contract/client.ts";
+import { type EventPage, type PagedEvent, readEventPage } from "../../../../contract/event-page.ts";
 import type { Band } from "../../../../drawing/bands.ts";
 import { LocalClocks } from "../../../../drawing/event-timeline/local-clocks.ts";
 import { isLogicalTimeBase } from "../../../../drawing/event-timeline/timeline-scene.ts";

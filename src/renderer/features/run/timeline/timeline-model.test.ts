@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { syntheticPlan } from "../../../../../test/support/sessions/synthetic-run.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { TimelineModel } from "./timeline-model.ts";
 

@@ -1,6 +1,6 @@
 /** Reads the messages around a time from the event log, for the timeline's automatic zoom. No canvas access. */
-import type { LabClient } from "../../../../application/contract/client.ts";
-import { readEventPage } from "../../../../application/contract/event-page.ts";
+import type { LabClient } from "../../../../contract/client.ts";
+import { readEventPage } from "../../../../contract/event-page.ts";
 import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import { messagesMaxFor, type TrafficSample } from "./readable-span.ts";
 

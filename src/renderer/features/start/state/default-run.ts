@@ -1,5 +1,5 @@
 /** The run that one click on a lab starts. Pure. */
-import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
 import type { LabSummary } from "../../../state/contract-types.ts";
 

@@ -1,5 +1,5 @@
 /** Warnings about disk space, and the steps that free it. No rendering. */
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import type { SessionEntry } from "../../../state/contract-types.ts";
 import type { Notice } from "../../../state/notices.ts";
 import { type Store, until } from "../../../state/store.ts";

@@ -1,7 +1,7 @@
 /** The entries that the start page's search and lists can show. No rendering. */
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import type { CourseView } from "../../../../application/contract/course-calls.ts";
-import { builtInNeeds } from "../../../../application/contract/material-needs.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
+import type { CourseView } from "../../../../contract/course-calls.ts";
+import { builtInNeeds } from "../../../../contract/material-needs.ts";
 import type { CourseItem } from "../../../../application/course/course.ts";
 import type { LessonListing } from "../../../../application/lesson/lesson-listing.ts";
 import { positionOnPath } from "../../../../application/lesson/lesson-order.ts";

@@ -1,5 +1,5 @@
 /** Opens labs in free play, and switches between a lab's free play and its scenario. No rendering. */
-import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
 import { timeScaleUs } from "../../../../shared/plan/free-play.ts";
 import type { LabSummary, RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";

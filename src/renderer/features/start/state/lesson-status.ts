@@ -1,5 +1,5 @@
 /** The status text of a lesson in a list. */
-import type { LessonProgress } from "../../../../application/contract/progress-calls.ts";
+import type { LessonProgress } from "../../../../contract/progress-calls.ts";
 import { strings } from "../../../strings.ts";
 
 const labels = strings.startPage;

@@ -1,5 +1,5 @@
 /** Resolves the effective value of each lab parameter, and its source, for the new-run dialog. Pure. */
-import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
 
 type LabDescription = CallReply<"labs.describe">["lab"];
 

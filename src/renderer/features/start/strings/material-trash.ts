@@ -1,6 +1,6 @@
 /** UI strings for deleting and restoring the user's labs and lessons. */
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import type { Material } from "../../../../application/contract/editor-calls.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
+import type { Material } from "../../../../contract/editor-calls.ts";
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
 
 type Kind = Material["kind"];

@@ -1,6 +1,6 @@
 /** Creates an assignment in the library. Outlives its dialog, so that closing that does not lose the form. No rendering. */
 import { qualifiedQuestionId } from "../../../../application/assignment/questions.ts";
-import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
 import type { ProgramLanguage } from "../../../../shared/program/language.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import { Store } from "../../../state/store.ts";

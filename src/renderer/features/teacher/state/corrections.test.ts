@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { CallReply } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { Corrections, isUndecided } from "./corrections.ts";
 import type { SeedTests } from "./seed-tests.ts";
 

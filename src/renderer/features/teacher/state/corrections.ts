@@ -10,8 +10,8 @@ import {
 	listUndecided,
 	noChoices,
 } from "../../../../application/assignment/correction/correction.ts";
-import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { errorSentences, QuorateError, required } from "../../../../shared/errors.ts";
 import { Store } from "../../../state/store.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";

@@ -3,7 +3,7 @@
  * lab.yaml, so each has its own. Pure.
  */
 
-import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
 import { lessonIdFor } from "../../../../application/lesson/lesson-id.ts";
 import type { LabFiles } from "../../../../application/lesson/parsing/lab-validator.ts";
 import type { PictureFiles } from "../../../../application/lesson/pictures/pictures.ts";

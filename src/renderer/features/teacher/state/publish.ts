@@ -1,6 +1,6 @@
 /** Saves a course or an assignment for students, in the form that the teacher has chosen. No rendering. */
-import type { CallRequest } from "../../../../application/contract/calls.ts";
-import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
+import type { CallRequest } from "../../../../contract/calls.ts";
+import type { TeachingItem } from "../../../../contract/teaching-calls.ts";
 import type { Publication } from "../../../../application/course/publication.ts";
 import type { TeachingHost } from "./teaching.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
+import type { TeachingItem } from "../../../../contract/teaching-calls.ts";
 import { groupByCourse } from "./teaching-groups.ts";
 
 const itemOf = (kind: TeachingItem["kind"], id: string, assignments: readonly string[]): TeachingItem =>

@@ -1,5 +1,5 @@
 /** Arranges the teacher's list: each course with its assignments, then the assignments that are in no course. Pure. */
-import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
+import type { TeachingItem } from "../../../../contract/teaching-calls.ts";
 
 export interface TeachingGroup {
 	readonly item: TeachingItem;

@@ -1,7 +1,7 @@
 /** The teacher's list of courses and assignments, and the actions on its items. No rendering. */
-import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
-import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
-import type { ClassEffect } from "../../../../application/contract/term-calls.ts";
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
+import type { TeachingItem } from "../../../../contract/teaching-calls.ts";
+import type { ClassEffect } from "../../../../contract/term-calls.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { ItemAction } from "../../../shell/app-state.ts";
 import type { Messages } from "../../../shell/messages.ts";

@@ -3,7 +3,7 @@
  * warnings about likely mistakes. Pure.
  */
 
-import { toEditorText } from "../../../../application/lab-editor/text/code-mirror-text.ts";
+import { toEditorText } from "../../../../lab-editor/text/code-mirror-text.ts";
 import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
 import { findPythonSyntaxErrors } from "../../../../application/program-check/python-syntax.ts";
 import { findWarnings, mainPathsOf } from "../../../../application/program-check/warnings.ts";

@@ -1,10 +1,10 @@
 /** Runs the workbench's test as a job of the lab service, and follows its progress. No rendering. */
 
 import { type LevelVerdict, levelsToTest, levelVerdicts } from "../../../../application/assignment/program-verdict.ts";
-import { testSpec } from "../../../../application/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../../../application/batch/test-verdict.ts";
-import type { SearchView } from "../../../../application/contract/batch-calls.ts";
-import type { LabClient } from "../../../../application/contract/client.ts";
+import { testSpec } from "../../../../shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../../shared/batch/test-verdict.ts";
+import type { SearchView } from "../../../../contract/batch-calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
 import { codeDigest } from "../../../../application/lesson/exercise.ts";
 import { type Level, levelSpec } from "../../../../application/lesson/level.ts";
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";

@@ -2,14 +2,14 @@
  * What the workbench knows about the lines of its run, besides those of the displayed step: the variables at the selected
  * stop, the steps of one line, and the lines that never ran. No rendering.
  */
-import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
 import type {
 	LineProblem,
 	LineStepsReply,
 	LineStop,
 	LineValuesReply,
 	UnusedLinesReply,
-} from "../../../../application/contract/line-views.ts";
+} from "../../../../contract/line-views.ts";
 import { Store } from "../../../state/store.ts";
 import type { RunController } from "../../run/state/run-controller.ts";
 import { shownUs } from "../../run/state/run-state.ts";

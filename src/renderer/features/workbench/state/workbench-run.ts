@@ -3,8 +3,8 @@
  * recording. No rendering.
  */
 
-import { readEventPage } from "../../../../application/contract/event-page.ts";
-import type { EventPlace } from "../../../../application/contract/step-views.ts";
+import { readEventPage } from "../../../../contract/event-page.ts";
+import type { EventPlace } from "../../../../contract/step-views.ts";
 import { mayRestOnMessage } from "../../../../shared/check/violation.ts";
 import { decodeOrNull } from "../../../../shared/events/preview.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";

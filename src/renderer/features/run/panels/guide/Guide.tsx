@@ -4,7 +4,7 @@
  */
 import { Play } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
-import type { CallReply } from "../../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../../contract/calls.ts";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { focusWorkplace } from "../../../../parts/focus.ts";
 import { Markdown } from "../../../../parts/Markdown.tsx";

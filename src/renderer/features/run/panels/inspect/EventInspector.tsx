@@ -1,7 +1,7 @@
 /** Inspector for an event: what happened, and then its causes, effects and contents, folded. */
 
 import type { ReactElement } from "react";
-import type { PagedEvent } from "../../../../../application/contract/event-page.ts";
+import type { PagedEvent } from "../../../../../contract/event-page.ts";
 import { decodeEventBody } from "../../../../../shared/projection/event-text.ts";
 import { NameResolver } from "../../../../../shared/projection/named-fields.ts";
 import { formatTimestamp } from "../../../../../shared/time-text.ts";

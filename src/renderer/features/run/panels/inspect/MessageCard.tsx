@@ -1,6 +1,6 @@
 /** What follows a message: how its receiver handled it, and what that sent next. */
 import { type ReactElement, useEffect, useState } from "react";
-import { type PagedEvent, readEventPage } from "../../../../../application/contract/event-page.ts";
+import { type PagedEvent, readEventPage } from "../../../../../contract/event-page.ts";
 import type { EventKind } from "../../../../../shared/events/event-schema.ts";
 import { eventText } from "../../../../../shared/projection/event-text.ts";
 import { useRun } from "../../../../parts/context.ts";

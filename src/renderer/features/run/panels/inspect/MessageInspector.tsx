@@ -1,6 +1,6 @@
 /** Inspector for a message in flight: route, arrival time, actions and, once its send event is in the log, its body. */
 import { type ReactElement, useEffect, useState } from "react";
-import { type PagedEvent, readEventPage } from "../../../../../application/contract/event-page.ts";
+import { type PagedEvent, readEventPage } from "../../../../../contract/event-page.ts";
 import { isCopy, isLost } from "../../../../../drawing/flights.ts";
 import { decodeEventBody, dropText } from "../../../../../shared/projection/event-text.ts";
 import { formatShortDuration, formatTimestamp } from "../../../../../shared/time-text.ts";

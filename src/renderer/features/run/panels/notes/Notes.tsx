@@ -1,7 +1,7 @@
 /** The notes panel: the form for a new note, this branch's pinned notes, and then all others, each by time. */
 import { Play } from "lucide-react";
 import { type FormEvent, type ReactElement, useEffect, useRef, useState } from "react";
-import { pinTimeUs } from "../../../../../application/session/note-pins.ts";
+import { pinTimeUs } from "../../../../../shared/session/note-pins.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { focusWorkplace } from "../../../../parts/focus.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";

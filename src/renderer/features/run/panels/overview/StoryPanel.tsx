@@ -1,7 +1,7 @@
 /** The text beside a story: its title, its numbered sentences, and the ways to go on from it. */
 import { StepForward } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
-import type { FailureCauses } from "../../../../../application/contract/cause-calls.ts";
+import type { FailureCauses } from "../../../../../contract/cause-calls.ts";
 import { reasonText, type StorySentence, type StorySubject } from "../../../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun } from "../../../../parts/context.ts";

@@ -3,7 +3,7 @@
  * its parent.
  */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
-import { type PagedEvent, readEventPage } from "../../../../../application/contract/event-page.ts";
+import { type PagedEvent, readEventPage } from "../../../../../contract/event-page.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { eventText } from "../../../../../shared/projection/event-text.ts";
 import { runsOnlyModules } from "../../../../../shared/projection/program-nodes.ts";

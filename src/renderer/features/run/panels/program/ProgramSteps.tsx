@@ -1,7 +1,7 @@
 /** Steps through the programs of the run in `RunContext`. Fills its parent, from about 480 by 250 pixels. */
 import { ChevronLeft, ChevronRight, LoaderCircle } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from "react";
-import type { StepReply } from "../../../../../application/contract/step-views.ts";
+import type { StepReply } from "../../../../../contract/step-views.ts";
 import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";

@@ -1,7 +1,7 @@
 /** What the lines of a step add to its parts: the function of a timer, the line that sent a message, and disk calls. */
 import type { ReactElement } from "react";
-import type { StepLinesReply } from "../../../../../application/contract/line-views.ts";
-import type { StepMessage, StepView } from "../../../../../application/contract/step-views.ts";
+import type { StepLinesReply } from "../../../../../contract/line-views.ts";
+import type { StepMessage, StepView } from "../../../../../contract/step-views.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";

@@ -2,7 +2,7 @@
 
 import { CornerDownRight, CornerLeftUp, X } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
-import type { StepMessage, StepReply, StepView } from "../../../../../application/contract/step-views.ts";
+import type { StepMessage, StepReply, StepView } from "../../../../../contract/step-views.ts";
 import { dropText } from "../../../../../shared/projection/event-text.ts";
 import { spellingOf } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";

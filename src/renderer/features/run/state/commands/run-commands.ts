@@ -3,7 +3,7 @@
  * acts on the run that is shown. Rejections are shown where the user acted, or else as a notice. No rendering.
  */
 
-import type { CallReply } from "../../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../../contract/calls.ts";
 import type { Point } from "../../../../../drawing/geometry/points.ts";
 import { commandAsGiven, commandNotice } from "../../../../../shared/command/command-notices.ts";
 import { skipFaultsLine } from "../../../../../shared/command/descriptors/skip.ts";

@@ -1,6 +1,6 @@
 /** Finds out whether a user has acted on a run. */
-import type { LabClient } from "../../../../../application/contract/client.ts";
-import { readEventPage } from "../../../../../application/contract/event-page.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
+import { readEventPage } from "../../../../../contract/event-page.ts";
 
 /** The commands of the lab's workload do not count. */
 export async function hasUserCommands(client: LabClient, runId: string): Promise<boolean> {

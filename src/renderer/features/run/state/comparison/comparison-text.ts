@@ -1,6 +1,6 @@
 /** Names two compared runs, and sums up their differences in a few sentences. Pure. */
 
-import type { BranchSummary } from "../../../../../application/contract/log-calls.ts";
+import type { BranchSummary } from "../../../../../contract/log-calls.ts";
 import { joinWithAnd } from "../../../../../shared/command/wording.ts";
 import { isActiveAt, type Period } from "../../../../../shared/health/health.ts";
 import { formatAccountDuration, formatAccountTime } from "../../../../../shared/time-text.ts";

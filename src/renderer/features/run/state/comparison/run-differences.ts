@@ -3,7 +3,7 @@
  * time or target of a hidden fault, because it reads the lab's commands from the plan and not from the log. Pure.
  */
 
-import type { CallReply } from "../../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../../contract/calls.ts";
 import { checkDescription } from "../../../../../shared/check/check.ts";
 import { type CheckStatus, checkStatusOf } from "../../../../../shared/check/result.ts";
 import { withoutAttachmentId } from "../../../../../shared/command/attachment-clause.ts";

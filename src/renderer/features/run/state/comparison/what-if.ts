@@ -3,8 +3,8 @@
  * Also finds the commands that do not act in it as they did in the original. No rendering.
  */
 
-import type { Fix } from "../../../../../application/batch/explanation.ts";
-import { readEventPage } from "../../../../../application/contract/event-page.ts";
+import type { Fix } from "../../../../../shared/batch/explanation.ts";
+import { readEventPage } from "../../../../../contract/event-page.ts";
 import { roleResolver } from "../../../../../os/profiles.ts";
 import { type CommandChange, carryOver, targetNames } from "../../../../../shared/command/carry-over.ts";
 import { descriptors } from "../../../../../shared/command/command.ts";

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { Store } from "../../../../state/store.ts";
 import type { FaultMark, RunState } from "../run-state.ts";
 import { CauseFeed, playingDelayMs } from "./cause-feed.ts";

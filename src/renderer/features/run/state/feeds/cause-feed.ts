@@ -2,8 +2,8 @@
  * Finds the causes of what is wrong at the displayed time, in the background. One search runs at a time. A playing run
  * lets it finish, because faults can follow each other faster than answers. No rendering.
  */
-import type { CausesView, FailureCauses, Symptoms } from "../../../../../application/contract/cause-calls.ts";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { CausesView, FailureCauses, Symptoms } from "../../../../../contract/cause-calls.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
 import { LatestRequest } from "../../../../state/latest-request.ts";
 import { Store } from "../../../../state/store.ts";

@@ -1,7 +1,7 @@
 /** Loads an event with its causal neighbours and its causal past and future. */
 
-import type { LabClient } from "../../../../../application/contract/client.ts";
-import { readEventPage } from "../../../../../application/contract/event-page.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
+import { readEventPage } from "../../../../../contract/event-page.ts";
 import { isInjected } from "../../../../../shared/command/fault-events.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { deserialiseCone } from "../../../../../shared/projection/causal-cone.ts";

@@ -3,8 +3,8 @@
  * page in either direction on request, and reloads when the target is outside it. No rendering.
  */
 
-import type { CallRequest } from "../../../../../application/contract/calls.ts";
-import { type EventPage, type PagedEvent, readEventPage } from "../../../../../application/contract/event-page.ts";
+import type { CallRequest } from "../../../../../contract/calls.ts";
+import { type EventPage, type PagedEvent, readEventPage } from "../../../../../contract/event-page.ts";
 import { countLeading } from "../../../../../shared/count-leading.ts";
 import { matchesSearch, type SearchQuery } from "../../../../../shared/events/search-query.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { LabClient } from "../../../../../application/contract/client.ts";
-import { statusIntervalMs } from "../../../../../application/contract/pushes.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
+import { statusIntervalMs } from "../../../../../contract/pushes.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
 import { LatestFactsFeed } from "./latest-facts-feed.ts";
 

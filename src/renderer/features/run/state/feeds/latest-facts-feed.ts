@@ -3,8 +3,8 @@
  * throttled below the rate of status pushes. No rendering.
  */
 
-import type { LabClient } from "../../../../../application/contract/client.ts";
-import { statusIntervalMs } from "../../../../../application/contract/pushes.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
+import { statusIntervalMs } from "../../../../../contract/pushes.ts";
 import type { Traffic } from "../../../../../shared/events/traffic.ts";
 import type { FactEntry } from "../../../../../shared/projection/latest-facts.ts";
 import { LatestRequest } from "../../../../state/latest-request.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { Store } from "../../../../state/store.ts";
 import type { RunState } from "../run-state.ts";
 import { createMarksFeed } from "./marks-feed.ts";

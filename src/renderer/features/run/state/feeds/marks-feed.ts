@@ -2,7 +2,7 @@
  * Fetches the scrubber's past and planned faults as a run advances: at most twice a second, one request at a time. No
  * rendering.
  */
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import type { PlannedFault } from "../../../../../shared/events/planned-fault.ts";
 import { LatestRequest } from "../../../../state/latest-request.ts";
 import type { Store } from "../../../../state/store.ts";

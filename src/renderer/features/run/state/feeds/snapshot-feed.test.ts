@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
 import type { StateSnapshot } from "../../../../state/contract-types.ts";
 import { Store } from "../../../../state/store.ts";

@@ -4,7 +4,7 @@
  * request. No rendering.
  */
 
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { roleResolver } from "../../../../../os/profiles.ts";
 import { noNodeRoles } from "../../../../../shared/projection/node-roles.ts";
 import type { StateSnapshot } from "../../../../state/contract-types.ts";

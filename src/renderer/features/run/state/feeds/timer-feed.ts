@@ -1,6 +1,6 @@
 /** Fetches the nodes' timers at the displayed time, while the run is paused or plays in slow motion. No rendering. */
-import type { CallReply } from "../../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { CallReply } from "../../../../../contract/calls.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { ignoreEndedRun } from "../../../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../../../state/latest-request.ts";
 import { Store } from "../../../../state/store.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { unknownHealth as health } from "../../../../../shared/health/health.ts";
 import type { TurningPoint } from "../../../../../shared/narration/turning-point.ts";
 import { Store } from "../../../../state/store.ts";

@@ -2,7 +2,7 @@
  * Fetches the account of a run as the displayed time changes. Keeps one request in flight, and spaces the requests
  * while the run plays. After an error it waits for `retry`. No rendering.
  */
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { type Health, unknownHealth } from "../../../../../shared/health/health.ts";
 import type { TurningPoint } from "../../../../../shared/narration/turning-point.ts";
 import { LatestRequest } from "../../../../state/latest-request.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../../../test/support/runs/lab-run.ts";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { initialOrder } from "../../../../../drawing/event-timeline/lanes.ts";
 import { Store } from "../../../../state/store.ts";
 import type { RunState } from "../run-state.ts";

@@ -1,5 +1,5 @@
 /** Controls node positions and lane order. Saves them and the dismissal of Try this with the session. No rendering. */
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { initialOrder, moveLane, placeLane, toggleLane } from "../../../../../drawing/event-timeline/lanes.ts";
 import type { Point } from "../../../../../drawing/geometry/points.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";

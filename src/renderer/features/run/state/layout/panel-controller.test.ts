@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { Store } from "../../../../state/store.ts";
 import type { RunState } from "../run-state.ts";
 import { PanelController } from "./panel-controller.ts";

@@ -1,6 +1,6 @@
 /** Chooses the views and panels of the run screen and their settings, and loads the lists that they show. */
-import type { CallReply } from "../../../../../application/contract/calls.ts";
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { CallReply } from "../../../../../contract/calls.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import type { Store } from "../../../../state/store.ts";
 import type { RunNotes } from "../notes/run-notes.ts";
 import {

@@ -1,6 +1,6 @@
 /** Tells the lab service which branch and time the window shows, so that the session reopens there. No rendering. */
 
-import type { LabClient } from "../../../../../application/contract/client.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
 import { ignoreEndedRun } from "../../../../state/ignore-rejection.ts";
 import type { Store } from "../../../../state/store.ts";
 import { Throttle } from "../feeds/throttle.ts";

@@ -1,5 +1,5 @@
 /** The times at which a watched session stops, and the pace between them. No rendering, and no state. */
-import type { NumberedNote } from "../../../../../application/session/note-pins.ts";
+import type { NumberedNote } from "../../../../../shared/session/note-pins.ts";
 import { capitalise } from "../../../../../shared/check/check-sentence.ts";
 import type { TurningPoint } from "../../../../../shared/narration/turning-point.ts";
 import { sentence } from "../../../../strings/words.ts";

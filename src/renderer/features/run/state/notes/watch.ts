@@ -2,7 +2,7 @@
  * Watching a session: the run plays from stop to stop, as recorded, and the screen offers no tools. It only moves the
  * time cursor, so it never changes the session. No rendering.
  */
-import type { CallReply } from "../../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../../contract/calls.ts";
 import { importances } from "../../../../../shared/narration/turning-point.ts";
 import { usPerSecond } from "../../../../../shared/units.ts";
 import { Store } from "../../../../state/store.ts";

@@ -2,9 +2,9 @@
  * Fetches the program step and the programs' states at a run's displayed time. The displayed time and the selection are
  * the only position, so the steps follow every view. No rendering.
  */
-import type { LabClient } from "../../../../../application/contract/client.ts";
-import { statusIntervalMs } from "../../../../../application/contract/pushes.ts";
-import type { StepReply } from "../../../../../application/contract/step-views.ts";
+import type { LabClient } from "../../../../../contract/client.ts";
+import { statusIntervalMs } from "../../../../../contract/pushes.ts";
+import type { StepReply } from "../../../../../contract/step-views.ts";
 import { ignoreRejection } from "../../../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../../../state/latest-request.ts";
 import { Store } from "../../../../state/store.ts";

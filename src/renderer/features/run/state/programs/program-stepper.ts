@@ -1,7 +1,7 @@
 /** Moves between program steps by setting the displayed time and the selection, so every view follows. No rendering. */
 
-import type { CallRequest } from "../../../../../application/contract/calls.ts";
-import type { EventPlace, StepReply } from "../../../../../application/contract/step-views.ts";
+import type { CallRequest } from "../../../../../contract/calls.ts";
+import type { EventPlace, StepReply } from "../../../../../contract/step-views.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
 import type { FollowedRequest } from "../../../../../shared/failure-text/followed-request.ts";
 import { SerialQueue } from "../../../../../shared/serial-queue.ts";

@@ -1,6 +1,6 @@
 /** Fetches the lines of the displayed program step, and holds the stop at which the user stands. No rendering. */
-import type { StepLinesReply, StepPlace, StepStopPlace } from "../../../../../application/contract/line-views.ts";
-import type { StepView } from "../../../../../application/contract/step-views.ts";
+import type { StepLinesReply, StepPlace, StepStopPlace } from "../../../../../contract/line-views.ts";
+import type { StepView } from "../../../../../contract/step-views.ts";
 import { ignoreRejection } from "../../../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../../../state/latest-request.ts";
 import { Store } from "../../../../state/store.ts";
