@@ -37,10 +37,10 @@ const mainEntries = {
 	web: resolve(root, "src/main/web.ts"),
 	"recorder-thread": resolve(root, "src/main/session-store/recorder-thread.ts"),
 	"reader-thread": resolve(root, "src/main/log-queries/reader-thread.ts"),
-	"progress-thread": resolve(root, "src/main/progress/progress-thread.ts"),
+	"progress-thread": resolve(root, "src/main/teaching/progress/progress-thread.ts"),
 	"picture-thread": resolve(root, "src/main/pictures/picture-thread.ts"),
 	"coupling-thread": resolve(root, "src/main/threads/coupling/coupling-thread.ts"),
-	"work-thread": resolve(root, "src/main/assignment/work-thread.ts"),
+	"work-thread": resolve(root, "src/main/teaching/assignment/work-thread.ts"),
 };
 
 /**

@@ -41,7 +41,7 @@ const excluded = [
 ];
 
 /** These tests need no build. If there is one anyway, they share the processes and the loaded code of the others. */
-const pureTests = ["src/{shared,drawing,application,core,engine,os}/**/*"];
+const pureTests = ["src/{shared,drawing,lab-editor,teaching,contract,core,engine,os}/**/*"];
 const isBuilt = process.env.QUORATE_IS_BUILT === "1";
 
 const needsBuild = { globalSetup: ["test/support/setup/build-once.ts"] };
@@ -51,7 +51,9 @@ const nativeLoader = { experimental: { viteModuleRunner: false } };
 const sharedWorker = { experimental: { ...nativeLoader.experimental, nodeLoader: false }, isolate: false };
 /** Where Vite is needed, it still leaves the layers without JSX and style sheets to Node. */
 const viteLoader = {
-	server: { deps: { external: [/\/src\/(shared|drawing|application|core|engine|os|main)\//, /\/scripts\//] } },
+	server: {
+		deps: { external: [/\/src\/(shared|drawing|lab-editor|teaching|contract|core|engine|os|main)\//, /\/scripts\//] },
+	},
 };
 
 /** Only Vite can load these. */

@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import type { Plugin } from "vite";
 
 type Labs = typeof import("../src/main/log-queries/labs.ts");
-type Lessons = typeof import("../src/main/lesson-catalog/lesson-catalog.ts");
+type Lessons = typeof import("../src/main/teaching/lesson-catalog/lesson-catalog.ts");
 type Summaries = typeof import("../src/main/catalog/file-summaries.ts");
 type Registry = typeof import("../src/os/registry.ts");
 
@@ -22,7 +22,9 @@ export function fileSummaries(root: string): Plugin {
 			const { FileSummaries, summariesFile } = await importSource<Summaries>("main/catalog/file-summaries.ts");
 			const { registry } = await importSource<Registry>("os/registry.ts");
 			const { listLabs } = await importSource<Labs>("main/log-queries/labs.ts");
-			const { lessonLanguages, listLessons } = await importSource<Lessons>("main/lesson-catalog/lesson-catalog.ts");
+			const { lessonLanguages, listLessons } = await importSource<Lessons>(
+				"main/teaching/lesson-catalog/lesson-catalog.ts",
+			);
 			const summaries = new FileSummaries();
 			listLabs(registry, { summaries });
 			for (const language of lessonLanguages()) listLessons(language, { summaries });

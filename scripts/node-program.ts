@@ -21,7 +21,7 @@ export interface NodeProgramOptions {
 	readonly folder: string;
 }
 
-const runtimeModules = /[\\/](src[\\/](core|shared|drawing|application|main)|node_modules)[\\/]/;
+const runtimeModules = /[\\/](src[\\/](core|shared|drawing|lab-editor|teaching|contract|main)|node_modules)[\\/]/;
 /** Only labs with programs need these. */
 const programModules =
 	/[\\/](src[\\/]main[\\/]sandbox[\\/]|sandbox-part\.ts|process-memories\.ts|src[\\/]shared[\\/]program[\\/](?!program\.ts))/;

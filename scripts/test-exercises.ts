@@ -10,15 +10,15 @@ import { engineContext } from "../src/main/run/engine-context.ts";
 import { serviceTables } from "../src/os/registry.ts";
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
-import { testSpec } from "../src/shared/batch/test-spec.ts";
-import { type Level, levelSpec } from "../src/application/lesson/level.ts";
 import { testInline } from "../src/engine/program-test/inline-test.ts";
 import { executeInline } from "../src/engine/run/headless-run.ts";
 import type { LabText } from "../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../src/engine/search/search-setup.ts";
 import { runSeed } from "../src/engine/search/seed-search.ts";
+import { testSpec } from "../src/shared/batch/test-spec.ts";
 import { describeLab } from "../src/shared/lab/compile.ts";
 import { hasFailure } from "../src/shared/search/search-spec.ts";
+import { type Level, levelSpec } from "../src/teaching/lesson/level.ts";
 import {
 	type ExerciseName,
 	exerciseLab,

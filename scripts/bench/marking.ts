@@ -5,12 +5,12 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import type { AssignmentKey } from "../../src/application/assignment/assignment.ts";
-import { type HandIn, handInField } from "../../src/application/assignment/hand-in.ts";
-import { assignCases } from "../../src/application/assignment/student.ts";
-import { stableHash } from "../../src/application/lesson/shuffle.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
+import type { AssignmentKey } from "../../src/teaching/assignment/assignment.ts";
+import { type HandIn, handInField } from "../../src/teaching/assignment/hand-in.ts";
+import { assignCases } from "../../src/teaching/assignment/student.ts";
+import { stableHash } from "../../src/teaching/lesson/shuffle.ts";
 import { createHandIn, makeTestAssignment } from "../../test/support/teaching/assignment.ts";
 import { runProgram } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";

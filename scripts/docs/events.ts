@@ -1,6 +1,5 @@
 /** The kinds of events, with the layout of their records. */
 import { isDeepStrictEqual } from "node:util";
-import { type SessionDetail, sessionDetails, storedKinds } from "../../src/shared/session/session.ts";
 import { joinWithAnd } from "../../src/shared/command/wording.ts";
 import { layoutOf } from "../../src/shared/events/event-record.ts";
 import {
@@ -10,6 +9,7 @@ import {
 	eventSchema,
 	type FieldType,
 } from "../../src/shared/events/event-schema.ts";
+import { type SessionDetail, sessionDetails, storedKinds } from "../../src/shared/session/session.ts";
 import { blocks, code, table } from "./markdown.ts";
 
 const typeTexts: { readonly [type: string]: string } = {

@@ -4,7 +4,6 @@
  * count, so the table is the same on every computer. docs/development/sandbox.md derives the limits from it.
  */
 import { resolve } from "node:path";
-import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import type { SandboxScript } from "../../src/core/sandbox/sandbox-api.ts";
 import { installSandboxEngine, type OpenSandbox, type SandboxOptions } from "../../src/core/sandbox/sandbox-engine.ts";
@@ -15,6 +14,7 @@ import { readProgram } from "../../src/main/programs/program-files.ts";
 import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
 import { QuickJsEngine } from "../../src/main/sandbox/quickjs-engine.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";
+import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { latestSandboxVersion } from "../../src/shared/program/sandbox-version.ts";
 import { formatThousands, usPerSecond } from "../../src/shared/units.ts";
 import { challenges } from "./challenges.ts";

@@ -4,7 +4,6 @@
  * every computer. docs/development/sandbox.md derives the limits from them.
  */
 import { basename } from "node:path";
-import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { installModuleEngine, type ModuleEngine } from "../../src/core/sandbox/sandbox-engine.ts";
 import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { testInTurn } from "../../src/main/maelstrom/test-run.ts";
@@ -13,6 +12,7 @@ import { readProgram } from "../../src/main/programs/program-files.ts";
 import { WasiEngine } from "../../src/main/sandbox/module-engine.ts";
 import { hostLimits } from "../../src/main/sandbox/wasi/host-limits.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";
+import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { formatThousands, usPerSecond } from "../../src/shared/units.ts";
 import { challenges } from "./challenges.ts";
 

@@ -14,20 +14,20 @@ import {
 	z,
 } from "../shared/encoding/schema.ts";
 import { programLanguages } from "../shared/program/language.ts";
-import { assignmentId, assignmentLimits, groupSize } from "../application/assignment/assignment.ts";
-import { correctionChoices, correctionReview } from "../application/assignment/correction/correction.ts";
-import { deadlineSchema } from "../application/assignment/deadline.ts";
-import { handInHeader } from "../application/assignment/hand-in.ts";
-import { lesson, lessonLimits } from "../application/lesson/lesson.ts";
-import { pictureLimits, picturesSchema } from "../application/lesson/pictures/pictures.ts";
-import { actionLog } from "../application/lesson/progress/action-log.ts";
-import { lessonDocument } from "../application/lesson-editor/lesson-document.ts";
-import { correctableQuestion } from "../application/marking/correctable-questions.ts";
-import { gradebookNames } from "../application/marking/gradebooks.ts";
-import { correction } from "../application/marking/key-correction.ts";
-import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../application/marking/records.ts";
-import { similarityReport } from "../application/marking/similarity/report.ts";
 import { attachmentNames } from "../shared/session/attachment-text.ts";
+import { assignmentId, assignmentLimits, groupSize } from "../teaching/assignment/assignment.ts";
+import { correctionChoices, correctionReview } from "../teaching/assignment/correction/correction.ts";
+import { deadlineSchema } from "../teaching/assignment/deadline.ts";
+import { handInHeader } from "../teaching/assignment/hand-in.ts";
+import { lesson, lessonLimits } from "../teaching/lesson/lesson.ts";
+import { pictureLimits, picturesSchema } from "../teaching/lesson/pictures/pictures.ts";
+import { actionLog } from "../teaching/lesson/progress/action-log.ts";
+import { lessonDocument } from "../teaching/lesson-editor/lesson-document.ts";
+import { correctableQuestion } from "../teaching/marking/correctable-questions.ts";
+import { gradebookNames } from "../teaching/marking/gradebooks.ts";
+import { correction } from "../teaching/marking/key-correction.ts";
+import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../teaching/marking/records.ts";
+import { similarityReport } from "../teaching/marking/similarity/report.ts";
 
 const fileName = text(255);
 const generatedFile = z.strictObject({ ticket, name: fileName, bytes: count });

@@ -3,6 +3,9 @@
  * runs as a job, which `jobs.cancel` stops. Pure.
  */
 
+import { offeredQuestion, question, shellLine } from "../shared/batch/question.ts";
+import { sweepLayout, sweepRow } from "../shared/batch/sweep-row.ts";
+import { sweepSpec } from "../shared/batch/sweep-spec.ts";
 import {
 	commandText,
 	count,
@@ -20,9 +23,6 @@ import { attachedSourceCharsMax } from "../shared/program/attached-files.ts";
 import { faultKinds } from "../shared/search/fault-kinds.ts";
 import { searchFailure, searchProgress, searchResult, searchSpec } from "../shared/search/search-spec.ts";
 import { curve } from "../shared/view/curve.ts";
-import { offeredQuestion, question, shellLine } from "../shared/batch/question.ts";
-import { sweepLayout, sweepRow } from "../shared/batch/sweep-row.ts";
-import { sweepSpec } from "../shared/batch/sweep-spec.ts";
 import { jobView } from "./library-views.ts";
 import { manualCommandsMax } from "./log-calls.ts";
 import { runView, speed } from "./views.ts";

@@ -1,9 +1,10 @@
 /** Calls that find the causes of a run's failures with `quorate why`, and run it without one of them. Pure. */
+
+import { stepKinds } from "../shared/batch/explanation.ts";
 import { commandOwners } from "../shared/command/command-owners.ts";
 import { commandText, count, type Infer, list, runId, text, timeUs, z } from "../shared/encoding/schema.ts";
 import { attachedSourceCharsMax } from "../shared/program/attached-files.ts";
 import { proof } from "../shared/story/story-agreement.ts";
-import { stepKinds } from "../shared/batch/explanation.ts";
 import { runView } from "./views.ts";
 
 const listedMax = 10_000;

@@ -1,10 +1,10 @@
 /** Calls for a student's installed courses, and for the plans from which a teacher makes course files. Pure. */
 import { count, emptyObject, type Infer, text, ticket, uploadId, z } from "../shared/encoding/schema.ts";
-import { courseId, courseItem, courseTitle, editionRelations } from "../application/course/course.ts";
-import { coursePlan, planEdit } from "../application/course/course-plan.ts";
-import { courseFinding } from "../application/course/course-review.ts";
-import { rewording } from "../application/lesson/editions/next-edition.ts";
-import { lessonListing } from "../application/lesson/lesson-listing.ts";
+import { courseId, courseItem, courseTitle, editionRelations } from "../teaching/course/course.ts";
+import { coursePlan, planEdit } from "../teaching/course/course-plan.ts";
+import { courseFinding } from "../teaching/course/course-review.ts";
+import { rewording } from "../teaching/lesson/editions/next-edition.ts";
+import { lessonListing } from "../teaching/lesson/lesson-listing.ts";
 import { classEffect } from "./term-calls.ts";
 
 /** A course file beside the program or inside the page, which is not the installed edition. */

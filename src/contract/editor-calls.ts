@@ -21,14 +21,14 @@ import type { SourceFiles } from "../shared/program/attached-files.ts";
 import { isLabFilePath, isPackedPath, programLimits } from "../shared/program/source-path.ts";
 import { isWasmText } from "../shared/program/wasm-text.ts";
 import { textEncodings } from "../shared/text/text-decoding.ts";
-import { exampleKinds } from "../application/lesson-editor/examples.ts";
+import { exampleKinds } from "../teaching/lesson-editor/examples.ts";
 import {
 	lessonBase,
 	lessonDocument,
 	lessonOrigin,
 	lessonOutline,
 	lessonProblem,
-} from "../application/lesson-editor/lesson-document.ts";
+} from "../teaching/lesson-editor/lesson-document.ts";
 import { ownLabId } from "./own-lab-calls.ts";
 
 /** The compiler's limit for a lab file. */

@@ -1,7 +1,7 @@
 /** The calls that export a run, and preview an export. Pure. */
 import { bytes, index, list, runId, text, timeUs, z } from "../shared/encoding/schema.ts";
-import { story } from "../shared/story/story.ts";
 import { exportChoices, exportFormats } from "../shared/session/export-formats.ts";
+import { story } from "../shared/story/story.ts";
 import { jobView } from "./library-views.ts";
 import { kindFilter, nodeFilter } from "./log-calls.ts";
 

@@ -1,11 +1,11 @@
 /** Calls that list, read, export and simulate lessons, and fetch their chart data. Pure. */
 
 import { list, runId, text, timeUs, z } from "../shared/encoding/schema.ts";
-import { lesson } from "../application/lesson/lesson.ts";
-import { lessonFormats } from "../application/lesson/lesson-formats.ts";
-import { lessonListing } from "../application/lesson/lesson-listing.ts";
-import { simulationRequest, simulationResult } from "../application/lesson/progress/simulation.ts";
-import { scalesRequest, tryScales } from "../application/lesson/progress/try-scales.ts";
+import { lesson } from "../teaching/lesson/lesson.ts";
+import { lessonFormats } from "../teaching/lesson/lesson-formats.ts";
+import { lessonListing } from "../teaching/lesson/lesson-listing.ts";
+import { simulationRequest, simulationResult } from "../teaching/lesson/progress/simulation.ts";
+import { scalesRequest, tryScales } from "../teaching/lesson/progress/try-scales.ts";
 
 const lessonId = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
 const language = text(35);

@@ -1,8 +1,8 @@
 /** The capabilities that labs and lessons need, as far as that is known without compiling them. Pure. */
 import { detachFiles } from "../shared/program/attached-files.ts";
 import { isPythonPath, isWasmPath } from "../shared/program/source-path.ts";
-import { languageBlocks } from "../application/lesson/exercise.ts";
-import type { Lesson, LessonBlock } from "../application/lesson/lesson.ts";
+import { languageBlocks } from "../teaching/lesson/exercise.ts";
+import type { Lesson, LessonBlock } from "../teaching/lesson/lesson.ts";
 import type { Capability } from "./capabilities.ts";
 
 /** The needs of the built-in lab or lesson with this id. A test compares them with the compiled labs. */

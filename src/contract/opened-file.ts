@@ -1,7 +1,7 @@
 /** A file that the host has opened by its path, for the window to show. Pure. */
 import { type Infer, sessionId, text, ticket, z } from "../shared/encoding/schema.ts";
-import { assignmentLimits } from "../application/assignment/assignment.ts";
-import { lessonDocument } from "../application/lesson-editor/lesson-document.ts";
+import { assignmentLimits } from "../teaching/assignment/assignment.ts";
+import { lessonDocument } from "../teaching/lesson-editor/lesson-document.ts";
 import { ownLabView } from "./own-lab-calls.ts";
 
 /** At most one field is set. */

@@ -1,6 +1,6 @@
 /** Calls for user-supplied lab files, which are opened like sessions and may change while open. Pure. */
 import { bytes, count, durationUs, type Infer, labId, text, z } from "../shared/encoding/schema.ts";
-import { taskEdits, taskLimits } from "../application/design-task/task-edits.ts";
+import { taskEdits, taskLimits } from "../teaching/design-task/task-edits.ts";
 
 /** Assigned by the lab service and valid until it exits. */
 export const ownLabId = z.string().regex(/^o[1-9]\d{0,9}$/);

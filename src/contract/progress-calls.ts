@@ -11,12 +11,18 @@ import {
 	uploadId,
 	z,
 } from "../shared/encoding/schema.ts";
-import { assignmentId, assignmentLimits } from "../application/assignment/assignment.ts";
-import { deadlineSchema } from "../application/assignment/deadline.ts";
-import { studentSchema } from "../application/assignment/hand-in.ts";
-import { lessonLimits } from "../application/lesson/lesson.ts";
-import { actionLog, codeSyncRequest, codeSyncResult, logLimits, sessionLink } from "../application/lesson/progress/action-log.ts";
-import { bodyCharsMax, unreadableCopies } from "../application/platform/copy-text.ts";
+import { assignmentId, assignmentLimits } from "../teaching/assignment/assignment.ts";
+import { deadlineSchema } from "../teaching/assignment/deadline.ts";
+import { studentSchema } from "../teaching/assignment/hand-in.ts";
+import { lessonLimits } from "../teaching/lesson/lesson.ts";
+import {
+	actionLog,
+	codeSyncRequest,
+	codeSyncResult,
+	logLimits,
+	sessionLink,
+} from "../teaching/lesson/progress/action-log.ts";
+import { bodyCharsMax, unreadableCopies } from "../teaching/platform/copy-text.ts";
 
 export const progressLimits = {
 	learners: 10_000,

@@ -1,16 +1,6 @@
 /** Notifications that the lab service pushes to the window. Pure. */
 
-import {
-	count,
-	emptyObject,
-	type Infer,
-	list,
-	runId,
-	sessionId,
-	text,
-	timeUs,
-	z,
-} from "../shared/encoding/schema.ts";
+import { count, emptyObject, type Infer, list, runId, sessionId, text, timeUs, z } from "../shared/encoding/schema.ts";
 import { causesView } from "./cause-calls.ts";
 import { jobView } from "./library-views.ts";
 import { openedFile } from "./opened-file.ts";

@@ -23,7 +23,7 @@ import { plannedFaultsMax } from "../shared/events/planned-fault.ts";
 import { attachmentBytesMax } from "../shared/plan/attachments.ts";
 import { attachedSourceCharsMax } from "../shared/program/attached-files.ts";
 import { threadUsage } from "../shared/thread-usage.ts";
-import { sessionLinkId } from "../application/lesson/progress/action-log.ts";
+import { sessionLinkId } from "../teaching/lesson/progress/action-log.ts";
 import { guideCharsMax } from "./editor-calls.ts";
 import { labDescription, labSummary } from "./library-views.ts";
 import { ownLabId } from "./own-lab-calls.ts";

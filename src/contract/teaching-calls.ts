@@ -1,10 +1,10 @@
 /** Calls for the teacher's list of courses and assignments. Pure. */
 import { count, emptyObject, type Infer, text, uploadId, z } from "../shared/encoding/schema.ts";
-import { assignmentId, assignmentLimits } from "../application/assignment/assignment.ts";
-import { deadlineSchema } from "../application/assignment/deadline.ts";
-import { courseId, courseTitle } from "../application/course/course.ts";
-import { publication } from "../application/course/publication.ts";
-import { mergeChoices, mergeReview } from "../application/marking/merge/merge-review.ts";
+import { assignmentId, assignmentLimits } from "../teaching/assignment/assignment.ts";
+import { deadlineSchema } from "../teaching/assignment/deadline.ts";
+import { courseId, courseTitle } from "../teaching/course/course.ts";
+import { publication } from "../teaching/course/publication.ts";
+import { mergeChoices, mergeReview } from "../teaching/marking/merge/merge-review.ts";
 
 export const weeksShiftedMax = 520;
 const title = text(assignmentLimits.titleChars);

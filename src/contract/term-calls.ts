@@ -1,10 +1,10 @@
 /** Calls for a course's class list, late rule and table of marks. Pure. */
 import { bytes, count, emptyObject, type Infer, text, ticket, z } from "../shared/encoding/schema.ts";
-import { assignmentId } from "../application/assignment/assignment.ts";
-import { courseId, courseTitle } from "../application/course/course.ts";
-import { classSettings } from "../application/marking/course-class.ts";
-import { markingLimits, sharedList, totalChange } from "../application/marking/records.ts";
-import { termTable } from "../application/marking/term-table.ts";
+import { assignmentId } from "../teaching/assignment/assignment.ts";
+import { courseId, courseTitle } from "../teaching/course/course.ts";
+import { classSettings } from "../teaching/marking/course-class.ts";
+import { markingLimits, sharedList, totalChange } from "../teaching/marking/records.ts";
+import { termTable } from "../teaching/marking/term-table.ts";
 
 const ofCourse = z.strictObject({ course: courseId });
 

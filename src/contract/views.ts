@@ -32,8 +32,8 @@ import {
 import { type MessageShapes, shapeDepthMax } from "../shared/plan/body-shape.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import type { FactEntry } from "../shared/projection/latest-facts.ts";
-import { inlineReason } from "../shared/thread-usage.ts";
 import { sessionDetails } from "../shared/session/session.ts";
+import { inlineReason } from "../shared/thread-usage.ts";
 import { anomalyView } from "./anomaly-view.ts";
 import { capability } from "./capabilities.ts";
 

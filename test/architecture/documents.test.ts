@@ -2,7 +2,7 @@
 import { existsSync, globSync } from "node:fs";
 import { join, posix } from "node:path";
 import { expect, test } from "vitest";
-import { parseTimeLink } from "../../src/application/lesson/text/lesson-text.ts";
+import { parseTimeLink } from "../../src/teaching/lesson/text/lesson-text.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
 const documents = readTree(rootDirectory, ["."], [".md"]);

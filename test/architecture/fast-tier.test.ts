@@ -11,7 +11,7 @@ type Need = "browser" | "child process" | "wall clock" | "retry";
 
 /** The only tests of the fast tier that need any of these. */
 const exceptions: { readonly [path: string]: readonly Need[] } = {
-	"src/main/course/scorm-package.test.ts": ["child process"], // xmllint, only on request
+	"src/main/teaching/course/scorm-package.test.ts": ["child process"], // xmllint, only on request
 	"src/main/programs/program-files.test.ts": ["child process"], // mkfifo
 	"src/main/session-store/copy.test.ts": ["child process"], // file locks belong to a process
 	"test/hosts/cli/process.test.ts": ["child process"],

@@ -136,7 +136,7 @@ describe("the import rules", () => {
 			"the renderer may not import the kernel",
 			"src/renderer/a.tsx",
 			`import "../core/kernel.ts";`,
-			/src\/renderer may import only src\/application and src\/drawing and src\/shared/,
+			/src\/renderer may import only src\/contract and src\/teaching and src\/lab-editor and src\/drawing/,
 		],
 		["main may not import the renderer", "src/main/a.ts", `import "../renderer/main.tsx";`, /other processes/],
 		[

@@ -54,8 +54,22 @@ const layers: readonly Layer[] = [
 		packages: purePackages,
 	},
 	{
-		name: "src/application",
-		mayImport: ["src/drawing", "src/shared"],
+		name: "src/lab-editor",
+		mayImport: ["src/shared"],
+		reason: "the window loads it, and it edits any lab, whether or not a lesson uses it",
+		forbidsNodeBuiltins: true,
+		packages: purePackages,
+	},
+	{
+		name: "src/teaching",
+		mayImport: ["src/lab-editor", "src/shared"],
+		reason: "the window loads it, and must not depend on the kernel or the host",
+		forbidsNodeBuiltins: true,
+		packages: purePackages,
+	},
+	{
+		name: "src/contract",
+		mayImport: ["src/teaching", "src/drawing", "src/shared"],
 		reason: "the window loads it, and must not depend on the kernel or the host",
 		forbidsNodeBuiltins: true,
 		packages: purePackages,
@@ -69,7 +83,7 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/engine",
-		mayImport: ["src/core", "src/application", "src/drawing", "src/shared"],
+		mayImport: ["src/core", "src/contract", "src/teaching", "src/drawing", "src/shared"],
 		reason: "its callers pass the services, the sandbox, the executor and the hash function",
 		forbidsNodeBuiltins: true,
 		// The cache reads the clock only for entries that expire, and the engine has none.
@@ -133,13 +147,22 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/main",
-		mayImport: ["src/engine", "src/os", "src/core", "src/application", "src/drawing", "src/shared"],
+		mayImport: [
+			"src/engine",
+			"src/os",
+			"src/core",
+			"src/contract",
+			"src/teaching",
+			"src/lab-editor",
+			"src/drawing",
+			"src/shared",
+		],
 		reason: "the renderer and the preload script run in other processes",
 		forbidsNodeBuiltins: false,
 	},
 	{
 		name: "src/preload",
-		mayImport: ["src/application", "src/shared"],
+		mayImport: ["src/contract", "src/shared"],
 		reason: "it exposes the transport and nothing else",
 		forbidsNodeBuiltins: true,
 		packages: ["electron"],
@@ -147,7 +170,9 @@ const layers: readonly Layer[] = [
 	{
 		name: "src/renderer",
 		mayImport: [
-			"src/application",
+			"src/contract",
+			"src/teaching",
+			"src/lab-editor",
 			"src/drawing",
 			"src/shared",
 			"src/os/*/fact-names.ts",
@@ -179,7 +204,7 @@ const restrictedImports: readonly RestrictedImport[] = [
 	{
 		name: "worker_threads",
 		kind: "builtin",
-		allowedIn: /^src\/main\/(threads\/|[a-z-]+\/[a-z-]+-(thread|client)\.ts$)/,
+		allowedIn: /^src\/main\/(threads\/|(teaching\/)?[a-z-]+\/[a-z-]+-(thread|client)\.ts$)/,
 		reason:
 			"threading is confined to src/main/threads and to each thread's entry file and client, so that results cannot depend on it",
 	},
@@ -229,9 +254,9 @@ export const entryPoints = [
 	"src/main/threads/enter-thread.ts",
 	"src/main/session-store/recorder-thread.ts",
 	"src/main/log-queries/reader-thread.ts",
-	"src/main/progress/progress-thread.ts",
+	"src/main/teaching/progress/progress-thread.ts",
 	"src/main/pictures/picture-thread.ts",
-	"src/main/assignment/work-thread.ts",
+	"src/main/teaching/assignment/work-thread.ts",
 	"src/main/batch/batch-thread.ts",
 	"src/main/sandbox/module-thread.ts",
 	"src/preload/index.ts",

@@ -23,16 +23,14 @@ const sharedLevels: Levels = [
 	["health"],
 	["account", "failure-text"],
 	["story"],
-	["service"],
+	["batch", "service", "session"],
 ];
 
-const applicationLevels: Levels = [
+const teachingLevels: Levels = [
 	["platform", "program-check"],
-	["batch", "lab-editor", "lesson", "session"],
+	["lesson"],
 	["assignment", "design-task", "lesson-editor"],
 	["course", "marking"],
-	["contract"],
-	["learner"],
 ];
 
 const engineLevels: Levels = [
@@ -51,12 +49,12 @@ const mainLevels: Levels = [
 	["pictures", "programs"],
 	["catalog"],
 	["run"],
-	["lesson-catalog", "timeline"],
-	["export", "progress"],
+	["teaching/lesson-catalog", "timeline"],
+	["export", "teaching/progress"],
 	["batch"],
-	["assignment", "lesson-export", "maelstrom"],
-	["marking"],
-	["course"],
+	["teaching/assignment", "teaching/lesson-export", "maelstrom"],
+	["teaching/marking"],
+	["teaching/course"],
 	["log-queries"],
 	["lab-service/connection"],
 	["lab-service/transfers"],
@@ -112,7 +110,7 @@ const rendererLevels: Levels = [
 
 const levelsByLayer: Readonly<Record<string, Levels>> = {
 	"src/shared": sharedLevels,
-	"src/application": applicationLevels,
+	"src/teaching": teachingLevels,
 	"src/engine": engineLevels,
 	"src/main": mainLevels,
 	"src/renderer": rendererLevels,

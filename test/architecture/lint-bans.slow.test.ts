@@ -94,7 +94,7 @@ describe("lint in the deterministic layers", () => {
 		cpSync(join(rootDirectory, "biome.json"), join(directory, "biome.json"));
 		cpSync(join(rootDirectory, "scripts/lint"), join(directory, "scripts/lint"), { recursive: true });
 		for (const [index, [, snippet]] of bannedSnippets.entries()) {
-			for (const layer of ["shared", "drawing", "application", "core", "engine", "os", "main"])
+			for (const layer of ["shared", "drawing", "lab-editor", "teaching", "contract", "core", "engine", "os", "main"])
 				write(snippetPath(layer, index), `${snippet}\n`);
 			write(`src/core/ban-${index}.test.ts`, `${snippet}\n`);
 		}
@@ -124,7 +124,7 @@ describe("lint in the deterministic layers", () => {
 	test.each(bannedSnippets.map(([name, , diagnostic], index) => ({ name, diagnostic, index })))(
 		"forbids $name",
 		({ diagnostic, index }) => {
-			for (const layer of ["shared", "drawing", "application", "core", "engine", "os"])
+			for (const layer of ["shared", "drawing", "lab-editor", "teaching", "contract", "core", "engine", "os"])
 				expect((errorsByFile.get(snippetPath(layer, index)) ?? []).join("\n"), layer).toMatch(diagnostic);
 		},
 	);

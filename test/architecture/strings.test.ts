@@ -71,7 +71,7 @@ describe("UI strings", () => {
 		// Some keys are looked up by values from the contract (formats, topics) or by states that services publish.
 		const sharedSources = readTree(
 			rootDirectory,
-			["src/shared", "src/drawing", "src/application", "src/os"],
+			["src/shared", "src/drawing", "src/lab-editor", "src/teaching", "src/contract", "src/os"],
 			[".ts"],
 		).values();
 		const allCode = [...sources.map(([, text]) => text), ...sharedSources].map(withoutComments).join("\n");

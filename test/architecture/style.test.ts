@@ -35,7 +35,7 @@ describe("the window's style sheets", () => {
 	const code = [
 		...readTree(
 			rootDirectory,
-			["src/renderer", "src/shared", "src/drawing", "src/application"],
+			["src/renderer", "src/shared", "src/drawing", "src/lab-editor", "src/teaching", "src/contract"],
 			[".ts", ".tsx", ".html"],
 		),
 	]

@@ -7,7 +7,6 @@ import { fieldGroups } from "../../src/lab-editor/forms/fields.ts";
 import { readOutline } from "../../src/lab-editor/outline.ts";
 import { paletteEntries } from "../../src/lab-editor/palette/palette-entries.ts";
 import { labTemplates } from "../../src/lab-editor/palette/templates.ts";
-import { languageNames } from "../../src/application/lesson/exercise.ts";
 import {
 	groupActions,
 	linkActions,
@@ -19,6 +18,7 @@ import { fileStrings, terminalStrings } from "../../src/renderer/views/shell/str
 import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import { type LinkView, type NodeView, unchangedHardware } from "../../src/shared/events/snapshot.ts";
 import { listActiveFaults } from "../../src/shared/health/active-faults.ts";
+import { languageNames } from "../../src/teaching/lesson/exercise.ts";
 import { tinyPlan } from "../support/kernel/tiny-plan.ts";
 import { catalogue } from "../teaching/lab-editor/editing.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
@@ -109,7 +109,13 @@ test("error messages quoted on the troubleshooting page exist in the source", ()
 		([, message = ""]) => message,
 	);
 	expect(quotedMessages.length).toBeGreaterThan(3);
-	const sources = [...readTree(rootDirectory, ["src/main", "src/shared", "src/drawing", "src/application"], [".ts"])]
+	const sources = [
+		...readTree(
+			rootDirectory,
+			["src/main", "src/shared", "src/drawing", "src/lab-editor", "src/teaching", "src/contract"],
+			[".ts"],
+		),
+	]
 		.filter(([path]) => !isTestFile(path))
 		.map(([, text]) => text);
 	expect(quotedMessages.filter((message) => !sources.some((text) => text.includes(message)))).toEqual([]);

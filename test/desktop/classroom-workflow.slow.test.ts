@@ -6,8 +6,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
-import type { ExportFormat } from "../../src/shared/session/export-formats.ts";
 import { required } from "../../src/shared/errors.ts";
+import type { ExportFormat } from "../../src/shared/session/export-formats.ts";
 import { chooseExport, exportAs } from "../browser/e2e/export-dialog.ts";
 import { performAndWait } from "../browser/e2e/notices.ts";
 import type { WindowDriver } from "../browser/e2e/window-driver.ts";

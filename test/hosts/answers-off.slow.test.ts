@@ -3,8 +3,8 @@
  * lesson answers.
  */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { noChoices } from "../../src/application/assignment/correction/correction.ts";
-import { lessonFormats } from "../../src/application/lesson/lesson-formats.ts";
+import { noChoices } from "../../src/teaching/assignment/correction/correction.ts";
+import { lessonFormats } from "../../src/teaching/lesson/lesson-formats.ts";
 import { runCli } from "../support/hosts/command-line.ts";
 import { type TestLab, testLab } from "../support/hosts/lab-window.ts";
 

@@ -2,10 +2,10 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { SweepSpec } from "../../src/shared/batch/sweep-spec.ts";
 import type { CallRequest } from "../../src/contract/calls.ts";
 import type { LabClient } from "../../src/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
+import type { SweepSpec } from "../../src/shared/batch/sweep-spec.ts";
 import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { quorate } from "../support/hosts/cli-process.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";

@@ -5,22 +5,26 @@
 import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { parse } from "csv-parse/sync";
 import { describe, expect, test } from "vitest";
-import { readKey } from "../../src/application/assignment/assignment.ts";
-import { labSearchSpec } from "../../src/shared/batch/test-spec.ts";
-import { programBlocksOf, starterCode } from "../../src/application/lesson/exercise.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { lacksCorrection } from "../../src/engine/services/corrections.ts";
 import { prepareSweep } from "../../src/engine/sweep/sweep-setup.ts";
-import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { markCommand, type PoolFactory } from "../../src/main/cli/marking/mark-command.ts";
 import { Terminal } from "../../src/main/cli/terminal.ts";
-import { lessonIds, parseWithLabs, readListedLessonText } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { verifySession } from "../../src/main/log-queries/verify-job.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { changedParts, correctionNotes } from "../../src/main/run/parts.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
+import { workerTasks } from "../../src/main/teaching/assignment/worker-tasks.ts";
+import {
+	lessonIds,
+	parseWithLabs,
+	readListedLessonText,
+} from "../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { registry } from "../../src/os/registry.ts";
+import { labSearchSpec } from "../../src/shared/batch/test-spec.ts";
+import { readKey } from "../../src/teaching/assignment/assignment.ts";
+import { programBlocksOf, starterCode } from "../../src/teaching/lesson/exercise.ts";
 import { record, runCli } from "../support/hosts/command-line.ts";
 import { testLab } from "../support/hosts/lab-window.ts";
 import { setUpFilesOf } from "../support/hosts/release-archive.ts";

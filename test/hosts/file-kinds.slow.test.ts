@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { validateFileArgs } from "../../src/main/lab-service/library/session-files.ts";
-import { describeOtherFile } from "../../src/main/marking/other-files.ts";
+import { describeOtherFile } from "../../src/main/teaching/marking/other-files.ts";
 import { readFileText } from "../../src/renderer/state/file-text.ts";
 import { uploadFile, uploadParts } from "../../src/renderer/state/upload.ts";
 import { type FileKind, fileKinds } from "../../src/shared/text/file-kind.ts";

@@ -2,8 +2,8 @@
 import { expect, onTestFinished } from "vitest";
 import { LabClient } from "../../src/contract/client.ts";
 import type { OpenedFile } from "../../src/contract/opened-file.ts";
-import { MarkingFolder } from "../../src/main/marking/marking-folder.ts";
 import { openWebLab, type WebLab, type WebLabOptions } from "../../src/main/server/web-lab.ts";
+import { MarkingFolder } from "../../src/main/teaching/marking/marking-folder.ts";
 import { connectWithCookie } from "../support/hosts/web-host-process.ts";
 import { testNeeding } from "../support/system-needs.ts";
 import { makeTestAssignment } from "../support/teaching/assignment.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { unzipSync } from "fflate/browser";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { LabClient } from "../../src/contract/client.ts";
-import { lessonsFolder } from "../../src/main/lesson-catalog/lesson-catalog.ts";
+import { lessonsFolder } from "../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { ScriptedDialogs } from "../support/hosts/scripted-dialogs.ts";
 import { shareLab } from "../support/hosts/shared-lab.ts";

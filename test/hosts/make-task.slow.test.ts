@@ -4,12 +4,12 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { CallRequest } from "../../src/contract/calls.ts";
-import { labTemplates } from "../../src/lab-editor/palette/templates.ts";
-import { programBlocksOf } from "../../src/application/lesson/exercise.ts";
 import { checkExercises } from "../../src/engine/program-test/program-tests.ts";
-import { readLesson } from "../../src/main/lesson-catalog/lesson-catalog.ts";
+import { labTemplates } from "../../src/lab-editor/palette/templates.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
+import { readLesson } from "../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { assert, required } from "../../src/shared/errors.ts";
+import { programBlocksOf } from "../../src/teaching/lesson/exercise.ts";
 import { testLab } from "../support/hosts/lab-window.ts";
 import { designs, designWith } from "../support/teaching/design-task.ts";
 

@@ -1,6 +1,5 @@
 /** What a failed run shows of a program: the step that broke the rule, the states, and the fields of replies. */
 import { afterAll, expect, test } from "vitest";
-import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { compile, type LabText } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { readMessages } from "../../src/engine/story/close-up/range-messages.ts";
@@ -13,6 +12,7 @@ import { probeFailure, testInTurn } from "../../src/main/maelstrom/test-run.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { nodeOf } from "../../src/main/session-store/log-location.ts";
 import { registry, serviceTables } from "../../src/os/registry.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { locateViolation } from "../../src/shared/check/violation.ts";
 import { required } from "../../src/shared/errors.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";

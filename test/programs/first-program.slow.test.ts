@@ -2,12 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import {
-	judgeSource,
-	pythonJudgeSource,
-	starterPath,
-} from "../../src/lab-editor/palette/program-template.ts";
 import { testInline } from "../../src/engine/program-test/inline-test.ts";
+import { judgeSource, pythonJudgeSource, starterPath } from "../../src/lab-editor/palette/program-template.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { faultText } from "../../src/renderer/features/workbench/state/fault-text.ts";
 import { required } from "../../src/shared/errors.ts";

@@ -1,8 +1,6 @@
 /** A test reports its failure when it is known, and then spends a bounded number of events on it. Counts, not times. */
 
 import { expect, test } from "vitest";
-import { causeLines } from "../../src/shared/batch/cause-text.ts";
-import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { executeInline } from "../../src/engine/run/headless-run.ts";
 import { explainFailure } from "../../src/engine/search/search-cause.ts";
 import { prepareSearch, type SearchSetup } from "../../src/engine/search/search-setup.ts";
@@ -13,6 +11,8 @@ import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../src/os/registry.ts";
+import { causeLines } from "../../src/shared/batch/cause-text.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { SearchSpec } from "../../src/shared/search/search-spec.ts";
 import { programs } from "../support/programs/maelstrom-programs.ts";

@@ -1,14 +1,14 @@
 /** A failed check leads to its requests, and their messages are followed as the programs handled them. */
 
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../src/shared/batch/test-spec.ts";
-import { levelSpec } from "../../src/application/lesson/level.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { locateViolation } from "../../src/shared/check/violation.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
+import { levelSpec } from "../../src/teaching/lesson/level.ts";
 import { kafkaPrograms } from "../support/programs/kafka-programs.ts";
 import { followedRun } from "../support/runs/followed-run.ts";
 import { labPlan } from "../support/runs/lab-run.ts";

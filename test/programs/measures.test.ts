@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { offeredMeasures } from "../../src/lab-editor/offered-measures.ts";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
+import { offeredMeasures } from "../../src/lab-editor/offered-measures.ts";
 import { checkEditedLab } from "../../src/main/programs/editor-check.ts";
 import { serviceProfiles } from "../../src/os/profiles.ts";
 import { registry } from "../../src/os/registry.ts";

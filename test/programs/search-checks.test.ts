@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { labSearchSpec } from "../../src/shared/batch/test-spec.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../src/main/batch/search.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
+import { labSearchSpec } from "../../src/shared/batch/test-spec.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 

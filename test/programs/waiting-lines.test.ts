@@ -1,11 +1,11 @@
 /** A failed test names the lines at which a program waits. Each program marks these lines with comments. */
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { probeFailure, type TestOutcome, testInTurn } from "../../src/main/maelstrom/test-run.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { messageWithCallers } from "../../src/shared/check/wait-note.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import type { ProgramLanguage } from "../../src/shared/program/language.ts";

@@ -6,7 +6,7 @@
 /** What decides a mark: the judges, the tests of programs and designs, assignments, and the teacher's decisions. */
 const marks = [
 	"src/engine/lesson/lesson-walk.slow.test.ts",
-	"src/main/assignment/work-pool.slow.test.ts",
+	"src/main/teaching/assignment/work-pool.slow.test.ts",
 	"test/hosts/answers-off.slow.test.ts",
 	"test/hosts/cli/assignment-files.slow.test.ts",
 	"test/hosts/cli/assignments.slow.test.ts",

@@ -3,10 +3,6 @@
  * commands and time, which together determine the state. It only moves forward. All nodes run on the calling thread.
  */
 
-import type { EventBreakpoint } from "../../application/lesson/lesson.ts";
-import { hiddenNodeExpression, parseHiddenFaultCandidates } from "../../application/lesson/progress/selection.ts";
-import type { RunPoint, RunValue } from "../../application/lesson/progress/simulation.ts";
-import { directoryExpression, fileWord, isPathExpression } from "../../application/lesson/text/file-word.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
@@ -16,6 +12,10 @@ import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { usMax } from "../../shared/units.ts";
+import type { EventBreakpoint } from "../../teaching/lesson/lesson.ts";
+import { hiddenNodeExpression, parseHiddenFaultCandidates } from "../../teaching/lesson/progress/selection.ts";
+import type { RunPoint, RunValue } from "../../teaching/lesson/progress/simulation.ts";
+import { directoryExpression, fileWord, isPathExpression } from "../../teaching/lesson/text/file-word.ts";
 import type { EngineContext, ServiceTables } from "../context.ts";
 import { eventWatch } from "../run/event-watch.ts";
 import { inlineExecutor, windowsPerSlice } from "../run/headless-run.ts";

@@ -5,13 +5,19 @@
  */
 
 import { LRUCache } from "lru-cache";
-import type { PlanCompiler } from "../../application/lesson/parsing/lab-validator.ts";
+import { parseRule } from "../../shared/command/command-rule.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { type DecodedEvent, decodeRecord, kindId } from "../../shared/events/event-record.ts";
+import { OverrideError } from "../../shared/lab/override-error.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
+import type { PlanCompiler } from "../../teaching/lesson/parsing/lab-validator.ts";
 import {
 	formatSelected,
 	matchesEvent,
 	parseSelected,
 	parseSelectionCondition,
-} from "../../application/lesson/progress/selection.ts";
+} from "../../teaching/lesson/progress/selection.ts";
 import {
 	canContinueTo,
 	type RunPoint,
@@ -20,16 +26,10 @@ import {
 	type SimulationQuery,
 	type SimulationRequest,
 	type SimulationResult,
-} from "../../application/lesson/progress/simulation.ts";
-import { conditionParts } from "../../application/lesson/text/expression-syntax.ts";
-import { OccurrenceCollector } from "../../application/lesson/walkthrough/occurrences.ts";
-import { findWalkthrough, parsePatterns } from "../../application/lesson/walkthrough/search.ts";
-import { parseRule } from "../../shared/command/command-rule.ts";
-import { QuorateError } from "../../shared/errors.ts";
-import { type DecodedEvent, decodeRecord, kindId } from "../../shared/events/event-record.ts";
-import { OverrideError } from "../../shared/lab/override-error.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
-import { planIndexOf } from "../../shared/plan/plan-index.ts";
+} from "../../teaching/lesson/progress/simulation.ts";
+import { conditionParts } from "../../teaching/lesson/text/expression-syntax.ts";
+import { OccurrenceCollector } from "../../teaching/lesson/walkthrough/occurrences.ts";
+import { findWalkthrough, parsePatterns } from "../../teaching/lesson/walkthrough/search.ts";
 import type { EngineContext } from "../context.ts";
 import { messageShapesOf } from "../services/message-shapes.ts";
 import { LessonRun } from "./lesson-run.ts";

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { EventList } from "../../../test/support/kernel/event-list.ts";
 import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
-import { parseLesson } from "../../application/lesson/parsing/parse-lesson.ts";
-import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/progress/simulation.ts";
-import { expectedNumber } from "../../application/lesson/questions/number.ts";
-import { createPlanCache } from "../../main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../main/run/engine-context.ts";
+import { createPlanCache } from "../../main/teaching/lesson-catalog/lesson-catalog.ts";
 import { valueText } from "../../shared/check/value-text.ts";
 import { required } from "../../shared/errors.ts";
+import { parseLesson } from "../../teaching/lesson/parsing/parse-lesson.ts";
+import { fillPlaceholdersAt, type RunPoint } from "../../teaching/lesson/progress/simulation.ts";
+import { expectedNumber } from "../../teaching/lesson/questions/number.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
 import { walkLesson } from "./lesson-walk.ts";
 

@@ -3,35 +3,30 @@
  * and value.
  */
 
-import type { BlockOf } from "../../application/lesson/lesson.ts";
-import { pauseConditionOf, type Remark, remarksOf } from "../../application/lesson/lesson.ts";
-import type { PlanCompiler } from "../../application/lesson/parsing/lab-validator.ts";
-import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
-import type { LessonAction } from "../../application/lesson/progress/action-log.ts";
-import { deriveProgress } from "../../application/lesson/progress/engine.ts";
-import { foldLog } from "../../application/lesson/progress/lesson-work.ts";
-import {
-	type BlockProgress,
-	isRunBlock,
-	type StepProgress,
-	stepAt,
-} from "../../application/lesson/progress/progress.ts";
-import { matchesNumber } from "../../application/lesson/progress/remarks.ts";
+import { formatDurationUs } from "../../shared/units.ts";
+import type { BlockOf } from "../../teaching/lesson/lesson.ts";
+import { pauseConditionOf, type Remark, remarksOf } from "../../teaching/lesson/lesson.ts";
+import type { PlanCompiler } from "../../teaching/lesson/parsing/lab-validator.ts";
+import type { ParsedLesson } from "../../teaching/lesson/parsing/parse-lesson.ts";
+import type { LessonAction } from "../../teaching/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../teaching/lesson/progress/engine.ts";
+import { foldLog } from "../../teaching/lesson/progress/lesson-work.ts";
+import { type BlockProgress, isRunBlock, type StepProgress, stepAt } from "../../teaching/lesson/progress/progress.ts";
+import { matchesNumber } from "../../teaching/lesson/progress/remarks.ts";
 import {
 	isMet,
 	type RunPoint,
 	type RunValue,
 	type Simulated,
 	valuesAt,
-} from "../../application/lesson/progress/simulation.ts";
-import { conditionAt } from "../../application/lesson/progress/tasks.ts";
-import { expectedNumber } from "../../application/lesson/questions/number.ts";
-import { findCorrectSelection } from "../../application/lesson/questions/select.ts";
-import { conditionParts, expressionsInTexts } from "../../application/lesson/text/expression-syntax.ts";
-import { blockTexts, expressionsInLesson } from "../../application/lesson/text/expressions.ts";
-import { pointAtMoment } from "../../application/lesson/walkthrough/resolve.ts";
-import { questionTexts } from "../../application/lesson/walkthrough/walkthrough.ts";
-import { formatDurationUs } from "../../shared/units.ts";
+} from "../../teaching/lesson/progress/simulation.ts";
+import { conditionAt } from "../../teaching/lesson/progress/tasks.ts";
+import { expectedNumber } from "../../teaching/lesson/questions/number.ts";
+import { findCorrectSelection } from "../../teaching/lesson/questions/select.ts";
+import { conditionParts, expressionsInTexts } from "../../teaching/lesson/text/expression-syntax.ts";
+import { blockTexts, expressionsInLesson } from "../../teaching/lesson/text/expressions.ts";
+import { pointAtMoment } from "../../teaching/lesson/walkthrough/resolve.ts";
+import { questionTexts } from "../../teaching/lesson/walkthrough/walkthrough.ts";
 import type { EngineContext } from "../context.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
 

@@ -3,16 +3,16 @@
  * towards a solution. This takes many runs, so only the author's check does it.
  */
 
-import { type BlockOf, type Remark, remarksOf } from "../../application/lesson/lesson.ts";
-import type { PlanCompiler, RunSetup } from "../../application/lesson/parsing/lab-validator.ts";
-import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
-import { initialRunPoint, type Trial } from "../../application/lesson/progress/progress.ts";
-import { responsesToTrial } from "../../application/lesson/progress/remarks.ts";
-import { defaultLessonSeed } from "../../application/lesson/progress/simulation.ts";
-import { tryValue } from "../../application/lesson/progress/tasks.ts";
-import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
 import { isUnloggedBug, QuorateError, required } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
+import { type BlockOf, type Remark, remarksOf } from "../../teaching/lesson/lesson.ts";
+import type { PlanCompiler, RunSetup } from "../../teaching/lesson/parsing/lab-validator.ts";
+import type { ParsedLesson } from "../../teaching/lesson/parsing/parse-lesson.ts";
+import { initialRunPoint, type Trial } from "../../teaching/lesson/progress/progress.ts";
+import { responsesToTrial } from "../../teaching/lesson/progress/remarks.ts";
+import { defaultLessonSeed } from "../../teaching/lesson/progress/simulation.ts";
+import { tryValue } from "../../teaching/lesson/progress/tasks.ts";
+import { expressionsInLesson } from "../../teaching/lesson/text/expressions.ts";
 import type { EngineContext } from "../context.ts";
 import type { LabText } from "../run/lab-text.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";

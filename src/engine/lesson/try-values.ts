@@ -1,8 +1,8 @@
 /** Chooses the values with which the lesson check tests a `try` block. Pure. */
 
-import { type BlockOf, remarksOf } from "../../application/lesson/lesson.ts";
-import { adjacentValues, rangeInUnit } from "../../application/lesson/progress/parameter-value.ts";
 import type { ParameterFile } from "../../shared/lab/schema.ts";
+import { type BlockOf, remarksOf } from "../../teaching/lesson/lesson.ts";
+import { adjacentValues, rangeInUnit } from "../../teaching/lesson/progress/parameter-value.ts";
 
 const valuesMax = 16;
 /** Multiples of the solution, the nearest first. A range often spans several powers of ten. */

@@ -5,9 +5,9 @@
 
 import { testSpec } from "../../shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
-import { type Level, levelSpec } from "../../application/lesson/level.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
+import { type Level, levelSpec } from "../../teaching/lesson/level.ts";
 import type { EngineContext } from "../context.ts";
 import { compile, type LabText } from "../run/lab-text.ts";
 import { findFailureInline } from "../search/inline-search.ts";

@@ -1,8 +1,8 @@
 /** The lab in which a student's program or design is tested. */
 
-import type { ProgramBlock } from "../../application/lesson/exercise.ts";
-import { isDesign, labTextOf, labTextWithCode } from "../../application/lesson/exercise.ts";
-import type { Lesson } from "../../application/lesson/lesson.ts";
+import type { ProgramBlock } from "../../teaching/lesson/exercise.ts";
+import { isDesign, labTextOf, labTextWithCode } from "../../teaching/lesson/exercise.ts";
+import type { Lesson } from "../../teaching/lesson/lesson.ts";
 import type { ServiceTables } from "../context.ts";
 import { buildDesignLab } from "../design-test/design-lab.ts";
 import type { LabText } from "../run/lab-text.ts";

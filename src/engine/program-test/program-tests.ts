@@ -3,15 +3,15 @@
  * gets the same verdict.
  */
 
-import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../application/assignment/program-verdict.ts";
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
-import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
-import type { Lesson } from "../../application/lesson/lesson.ts";
-import type { Level } from "../../application/lesson/level.ts";
-import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { languageOf, type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
+import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../teaching/assignment/program-verdict.ts";
+import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../teaching/lesson/exercise.ts";
+import type { Lesson } from "../../teaching/lesson/lesson.ts";
+import type { Level } from "../../teaching/lesson/level.ts";
+import type { ParsedLesson } from "../../teaching/lesson/parsing/parse-lesson.ts";
 import type { EngineContext } from "../context.ts";
 import type { Finding } from "../lesson/lesson-walk.ts";
 import { testInline } from "./inline-test.ts";

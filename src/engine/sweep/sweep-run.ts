@@ -1,8 +1,8 @@
 /** One run of a sweep, with its checks and measures. */
 
-import type { SweepRow } from "../../shared/batch/sweep-row.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
+import type { SweepRow } from "../../shared/batch/sweep-row.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { ServiceTables } from "../context.ts";

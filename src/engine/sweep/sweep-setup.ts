@@ -1,5 +1,6 @@
 /** Validates a sweep, and compiles its combinations. */
 
+import { builtInCheck } from "../../core/checks/program-errors.ts";
 import type { SweepLayout } from "../../shared/batch/sweep-row.ts";
 import {
 	combinationAt,
@@ -10,7 +11,6 @@ import {
 	type SweepSpec,
 	sweepLimits,
 } from "../../shared/batch/sweep-spec.ts";
-import { builtInCheck } from "../../core/checks/program-errors.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { nullOnError, QuorateError } from "../../shared/errors.ts";

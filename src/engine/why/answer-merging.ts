@@ -1,11 +1,6 @@
 /** Joins the answers about the witnesses of each outage, so that every answer tells something new. Pure. */
 
-import {
-	blamedFaults,
-	type ExplainedFailure,
-	type ExplainedFault,
-	effectsOf,
-} from "../../shared/batch/explanation.ts";
+import { blamedFaults, type ExplainedFailure, type ExplainedFault, effectsOf } from "../../shared/batch/explanation.ts";
 import { required } from "../../shared/errors.ts";
 import { describeHarms, filterHarms, harmsWithin } from "./harm.ts";
 import type { OutageCourse, TrackedFailure } from "./tracked-failure.ts";

@@ -1,8 +1,8 @@
 /** Follows one check through a run, to find when it failed and by how much. Pure. */
 
-import type { Failure } from "../../shared/batch/explanation.ts";
 import type { CheckFold, CheckVerdict } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
+import type { Failure } from "../../shared/batch/explanation.ts";
 import type { Check } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import type { CheckResult } from "../../shared/check/result.ts";

@@ -1,7 +1,7 @@
 /** Counts the log lines of users' programs, and finds those that a failing run has much more often than another. Pure. */
 
-import type { Step } from "../../shared/batch/explanation.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
+import type { Step } from "../../shared/batch/explanation.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import {
 	bodyOf,

@@ -1,7 +1,8 @@
 /** The turning points and violated invariants that a failing run has, and another run lacks. Pure. */
-import type { Step } from "../../shared/batch/explanation.ts";
+
 import { isFaultOrRepair } from "../../shared/account/phases.ts";
 import { mostImportant, turningPointsAt } from "../../shared/account/turning-point-selection.ts";
+import type { Step } from "../../shared/batch/explanation.ts";
 import { importances, type Occurrence, type TurningPoint } from "../../shared/narration/turning-point.ts";
 import type { ObservedRun } from "./observed-run.ts";
 

@@ -1,6 +1,5 @@
 /** Searches a lab for a failure on a pool, and shrinks it. Shared by the command line and the window. Thread: main. */
 
-import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
 import { parseFault } from "../../engine/faults/fault.ts";
 import { explainFailure, shrinkingProgress } from "../../engine/search/search-cause.ts";
 import { type Candidate, describeFailure, type Finding, type ReportedRun } from "../../engine/search/search-failure.ts";
@@ -10,6 +9,7 @@ import { failedVerdicts, type TriedSeed } from "../../engine/search/seed-search.
 import type { Watched } from "../../engine/search/watched-checks.ts";
 import { resultAfter, selectWatched } from "../../engine/search/watched-checks.ts";
 import { serviceTables } from "../../os/registry.ts";
+import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import {
 	endsSearch,

@@ -1,12 +1,12 @@
 /** The work of a sweep that pool threads do: compiling a combination, and executing one run. */
 
 import { LRUCache } from "lru-cache";
-import type { SweepRow } from "../../shared/batch/sweep-row.ts";
-import { runAt } from "../../shared/batch/sweep-spec.ts";
 import { measuredRun } from "../../engine/sweep/sweep-run.ts";
 import type { CompiledCombination, SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { compileCombination } from "../../engine/sweep/sweep-setup.ts";
 import { serviceTables } from "../../os/registry.ts";
+import type { SweepRow } from "../../shared/batch/sweep-row.ts";
+import { runAt } from "../../shared/batch/sweep-spec.ts";
 import { toQuorateError } from "../files/unknown-error.ts";
 import { isSandboxFull } from "../sandbox/memory-budget.ts";
 import { executeHeadless } from "./headless-executor.ts";

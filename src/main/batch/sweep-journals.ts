@@ -6,11 +6,11 @@
 
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { type Part, wholeBatch } from "../../shared/batch/part.ts";
 import { type SweepRow, sweepLayout, sweepRow } from "../../shared/batch/sweep-row.ts";
 import { combinationCount, runCount, sweepLimits, sweepSpec } from "../../shared/batch/sweep-spec.ts";
 import { SweepSummary } from "../../shared/batch/sweep-summary.ts";
-import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";

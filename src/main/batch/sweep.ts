@@ -1,9 +1,9 @@
 /** Runs a sweep on a pool. Shared by the command line and the window. Thread: main. */
 
+import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../shared/batch/part.ts";
 import type { SweepRow } from "../../shared/batch/sweep-row.ts";
 import { combinationCount, runCount } from "../../shared/batch/sweep-spec.ts";
-import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { required } from "../../shared/errors.ts";
 import type { BatchPool } from "./batch-pool.ts";
 import { type Batch, type BatchOutcome, runBatch } from "./runner.ts";

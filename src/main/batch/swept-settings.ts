@@ -1,10 +1,10 @@
 /** Lets a sweep in the window vary settings that are no parameters of its lab. Thread: reader. */
 
-import { resolveGrid, type SweepGrid, type SweepSpec } from "../../shared/batch/sweep-spec.ts";
-import { withSettingsAsParameters } from "../../lab-editor/forms/sweep-settings.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { compileCombination } from "../../engine/sweep/sweep-setup.ts";
+import { withSettingsAsParameters } from "../../lab-editor/forms/sweep-settings.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
+import { resolveGrid, type SweepGrid, type SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";

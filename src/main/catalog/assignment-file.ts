@@ -1,5 +1,5 @@
 /** Reads an assignment from disk. */
-import { type Assignment, assignmentLimits, readAssignment } from "../../application/assignment/assignment.ts";
+import { type Assignment, assignmentLimits, readAssignment } from "../../teaching/assignment/assignment.ts";
 import { readTextFile } from "../files/text-file.ts";
 
 /** @throws QuorateError, also for a key */

@@ -5,10 +5,10 @@
 import { basename, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import type { CourseView } from "../../contract/course-calls.ts";
-import { type Course, type CourseItem, contentOf, courseLimits, readCourse } from "../../application/course/course.ts";
-import { asTranslationOf } from "../../application/lesson/editions/layout.ts";
-import type { Lesson } from "../../application/lesson/lesson.ts";
-import { toListing } from "../../application/lesson/lesson-listing.ts";
+import { type Course, type CourseItem, contentOf, courseLimits, readCourse } from "../../teaching/course/course.ts";
+import { asTranslationOf } from "../../teaching/lesson/editions/layout.ts";
+import type { Lesson } from "../../teaching/lesson/lesson.ts";
+import { toListing } from "../../teaching/lesson/lesson-listing.ts";
 import { fileStampSync } from "../files/file-stamp.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { readTextFile } from "../files/text-file.ts";

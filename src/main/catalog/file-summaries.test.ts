@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { copyFolder } from "../../../test/support/copy-folder.ts";
 import { registry } from "../../os/registry.ts";
-import { listLessons } from "../lesson-catalog/lesson-catalog.ts";
 import { listLabs } from "../log-queries/labs.ts";
+import { listLessons } from "../teaching/lesson-catalog/lesson-catalog.ts";
 import { FileSummaries, summariesFile } from "./file-summaries.ts";
 import { labsFolder } from "./lab-catalog.ts";
 

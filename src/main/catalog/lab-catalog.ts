@@ -2,7 +2,6 @@
 
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { guideFile } from "../../shared/session/session.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { serviceProfiles } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -10,6 +9,7 @@ import { describeLab } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { isSameExceptPresentation } from "../../shared/lab/presentation-text.ts";
 import { isEntryPath } from "../../shared/program/source-path.ts";
+import { guideFile } from "../../shared/session/session.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { statIfExists } from "../files/stat.ts";

@@ -1,7 +1,7 @@
 /** Locates and reads the plans of a teacher's courses. */
 import { join } from "node:path";
-import { type CoursePlan, coursePlan } from "../../application/course/course-plan.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { type CoursePlan, coursePlan } from "../../teaching/course/course-plan.ts";
 import { readTextFile } from "../files/text-file.ts";
 
 const planBytesMax = 2_097_152;

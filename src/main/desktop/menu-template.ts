@@ -3,12 +3,7 @@
 import { basename, dirname, sep } from "node:path";
 import type { ContextMenuParams, MenuItemConstructorOptions } from "electron";
 import type { PageState } from "../../contract/desktop-calls.ts";
-import {
-	type MenuActionId,
-	type MenuEntry,
-	menuActions,
-	menuEntries,
-} from "../../contract/window-actions.ts";
+import { type MenuActionId, type MenuEntry, menuActions, menuEntries } from "../../contract/window-actions.ts";
 
 type TextRole = "cut" | "copy" | "paste" | "pasteAndMatchStyle" | "delete" | "selectAll";
 export type ZoomDirection = "in" | "out" | "reset";

@@ -1,6 +1,5 @@
 /** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
-import { type ExportMetadata, serialiseMetadataAscii } from "../../shared/session/export-metadata.ts";
 import { timelineSvg } from "../../drawing/event-timeline/timeline-svg.ts";
 import type { TimelineTimeBase } from "../../drawing/event-timeline/timeline-types.ts";
 import type { Point } from "../../drawing/geometry/points.ts";
@@ -12,6 +11,7 @@ import { type Heading, runModeLabels, withMetadata } from "../../drawing/svg.ts"
 import { offSparesIn } from "../../drawing/topology/spare-tiles.ts";
 import { layOutForExport, topologySvg } from "../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
+import { type ExportMetadata, serialiseMetadataAscii } from "../../shared/session/export-metadata.ts";
 import type { Story } from "../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../shared/time-text.ts";
 import { readStateTimeline } from "../timeline/read-state-timeline.ts";

@@ -6,8 +6,8 @@ import { checkShivizLog } from "../../../test/support/exports/shiviz-validator.t
 import { parseCsv, splitLikeSpreadsheet } from "../../../test/support/exports/strict-csv.ts";
 import { checkTrace } from "../../../test/support/exports/trace-validator.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../../../test/support/sessions/synthetic-run.ts";
-import { storedKinds } from "../../shared/session/session.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
+import { storedKinds } from "../../shared/session/session.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { type ExportFilter, type ExportFormat, type ExportSource, exportFormats, exportSession } from "./export.ts";
 import { csvColumns, excelColumns } from "./formats/csv.ts";

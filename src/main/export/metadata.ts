@@ -1,5 +1,6 @@
 /** Metadata of an exported file: the source session and the exported part of it. */
 import { basename } from "node:path";
+import { toHex } from "../../core/digest.ts";
 import type { ExportFormat } from "../../shared/session/export-formats.ts";
 import {
 	buildExportMetadata,
@@ -7,7 +8,6 @@ import {
 	type ExportMetadata,
 	type ExportScope,
 } from "../../shared/session/export-metadata.ts";
-import { toHex } from "../../core/digest.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
 const extension = ".quorate";

@@ -1,8 +1,8 @@
 /** Reads a session's notes with their pins. A note on an event is pinned to that event, also in older files. */
 
+import { type DiagramPin, toDiagramPins } from "../../drawing/note-pin.ts";
 import { type NumberedNote, numberNotes, toBranchOrigin } from "../../shared/session/note-pins.ts";
 import type { SessionNote } from "../../shared/session/session.ts";
-import { type DiagramPin, toDiagramPins } from "../../drawing/note-pin.ts";
 import { decodeEvent, type ExportSource } from "./source.ts";
 
 /** Each can take the unpacking of a block. */

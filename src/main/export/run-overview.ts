@@ -1,6 +1,5 @@
 /** Reads the answers of the Overview from a session, for the report and for `quorate replay --summary`. */
 
-import type { RecordedCheckResult } from "../../shared/session/session.ts";
 import { registry, serviceProfiles } from "../../os/registry.ts";
 import { checkDescription } from "../../shared/check/check.ts";
 import { capitalise } from "../../shared/check/check-sentence.ts";
@@ -13,6 +12,7 @@ import type { TurningPoint } from "../../shared/narration/turning-point.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { Projection } from "../../shared/projection/projection.ts";
+import type { RecordedCheckResult } from "../../shared/session/session.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { rangeEndUs } from "./drawings.ts";

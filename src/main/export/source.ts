@@ -1,12 +1,12 @@
 /** Input and filter of an export. Events are streamed, so memory does not grow with the log. */
 
-import type { SessionBranch, SessionDamage, SessionNote } from "../../shared/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type DecodedEvent, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { type EventKind, eventKindById } from "../../shared/events/event-schema.ts";
 import { matchesSearch as matches, type SearchQuery } from "../../shared/events/search-query.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
+import type { SessionBranch, SessionDamage, SessionNote } from "../../shared/session/session.ts";
 import type { LogSource } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 import { decodeStoredEvent } from "../session-store/stored-event.ts";

@@ -3,8 +3,8 @@ import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
-import { makeOutputFolder } from "../assignment/output-files.ts";
 import { Library } from "../lab-service/library/library.ts";
+import { makeOutputFolder } from "../teaching/assignment/output-files.ts";
 import { replaceFileSync } from "./atomic-file.ts";
 import { makeFolder, makeFolderSync } from "./durable-folder.ts";
 

@@ -5,16 +5,15 @@
 
 import { copyFile, realpath, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
-import { assignmentLimits } from "../../application/assignment/assignment.ts";
 import type { OpenedFile } from "../../contract/opened-file.ts";
 import type { OwnLabView } from "../../contract/own-lab-calls.ts";
 import type { Push } from "../../contract/pushes.ts";
 import type { StepOutcome, WindowTestStep } from "../../contract/self-test.ts";
-import { lessonFormatInfo } from "../../application/lesson/lesson-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import { recogniseFile } from "../../shared/text/file-kind.ts";
-import { WorkPool } from "../assignment/work-pool.ts";
+import { assignmentLimits } from "../../teaching/assignment/assignment.ts";
+import { lessonFormatInfo } from "../../teaching/lesson/lesson-formats.ts";
 import { areAnswersOff } from "../catalog/answer-policy.ts";
 import { sweepTemporaryFolders } from "../database/temporary-folder.ts";
 import { readTextFile } from "../files/text-file.ts";
@@ -23,6 +22,7 @@ import { ReaderClient } from "../log-queries/reader-client.ts";
 import { ErrorLog } from "../run/error-log.ts";
 import { standbyClusters } from "../simulation/cluster-client.ts";
 import type { ExecutorName } from "../simulation/cluster-protocol.ts";
+import { WorkPool } from "../teaching/assignment/work-pool.ts";
 import { Batches } from "./batches/batch-calls.ts";
 import { hasAnswers, requireAccess } from "./connection/answer-access.ts";
 import { type CallHandlers, emptyReply } from "./connection/call-handlers.ts";

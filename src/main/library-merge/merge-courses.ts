@@ -1,17 +1,17 @@
 /** Merges the assignments and courses that a student has opened, and the courses that a teacher makes. */
 import { statSync } from "node:fs";
 import { join, posix } from "node:path";
-import { newerAssignment } from "../../application/assignment/lineage.ts";
-import { compareEditions, hasItem } from "../../application/course/course.ts";
-import { applyPlanEdit, type CoursePlan } from "../../application/course/course-plan.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { newerAssignment } from "../../teaching/assignment/lineage.ts";
+import { compareEditions, hasItem } from "../../teaching/course/course.ts";
+import { applyPlanEdit, type CoursePlan } from "../../teaching/course/course-plan.ts";
 import { readAssignmentFile } from "../catalog/assignment-file.ts";
 import { readCourseFile } from "../catalog/course-catalog.ts";
 import { readPlanFile } from "../catalog/plan-file.ts";
-import { followItems } from "../course/course-classes.ts";
-import { PlanFolder } from "../course/plan-folder.ts";
 import { toPortableName } from "../lab-service/library/session-names.ts";
 import { readStoredAssignment, storeAssignment } from "../lab-service/progress/stored-assignments.ts";
+import { followItems } from "../teaching/course/course-classes.ts";
+import { PlanFolder } from "../teaching/course/plan-folder.ts";
 import { haveSameContent } from "./file-tree.ts";
 import { itemsIn, listPlanItems } from "./library-items.ts";
 import type { LibraryMerge } from "./library-merge.ts";

@@ -1,17 +1,17 @@
 /** Merges a teacher's assignments: the hand-ins as if they were opened again, and key and marks as a backup. */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
-import type { DownloadEntry } from "../../application/marking/downloads.ts";
-import { readBackup } from "../../application/marking/merge/backup.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import type { DownloadEntry } from "../../teaching/marking/downloads.ts";
+import { readBackup } from "../../teaching/marking/merge/backup.ts";
 import { listEntries } from "../catalog/catalog-folders.ts";
-import { Drafts } from "../course/drafts.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { remove } from "../files/held-file.ts";
 import { statIfExists } from "../files/stat.ts";
 import { toPortableName } from "../lab-service/library/session-names.ts";
-import { MarkingFolder } from "../marking/marking-folder.ts";
-import { WorkingCopies } from "../marking/working-copies.ts";
+import { Drafts } from "../teaching/course/drafts.ts";
+import { MarkingFolder } from "../teaching/marking/marking-folder.ts";
+import { WorkingCopies } from "../teaching/marking/working-copies.ts";
 import { listFiles } from "./file-tree.ts";
 import { itemsIn } from "./library-items.ts";
 import type { LibraryMerge } from "./library-merge.ts";

@@ -1,18 +1,18 @@
 /** Merges learners as their progress files would, and also the records of their hand-ins and their code. */
 import { existsSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
+import { isSameName, knownNames, shareStudentNumber } from "../../contract/learner-names.ts";
 import type { LearnerView } from "../../contract/progress-calls.ts";
-import { isSameName, knownNames, shareStudentNumber } from "../../application/learner/learner-names.ts";
 import { required } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
 import { makeFolder, renameDurably } from "../files/durable-folder.ts";
 import { CodeCopies, codeStateFile } from "../lab-service/progress/code-copies.ts";
-import { mergeHandIns } from "../progress/hand-in-table.ts";
-import type { LearnerRecord } from "../progress/learner-record.ts";
-import { findLearner, listLearners, readRecord } from "../progress/learner-tables.ts";
-import { mergeRecord, resolveOwnerId } from "../progress/merge-record.ts";
-import { ProgressDatabase } from "../progress/progress-database.ts";
-import { ProgressStore } from "../progress/progress-store.ts";
+import { mergeHandIns } from "../teaching/progress/hand-in-table.ts";
+import type { LearnerRecord } from "../teaching/progress/learner-record.ts";
+import { findLearner, listLearners, readRecord } from "../teaching/progress/learner-tables.ts";
+import { mergeRecord, resolveOwnerId } from "../teaching/progress/merge-record.ts";
+import { ProgressDatabase } from "../teaching/progress/progress-database.ts";
+import { ProgressStore } from "../teaching/progress/progress-store.ts";
 import { listFiles } from "./file-tree.ts";
 import { ownerOf } from "./item-owners.ts";
 import { listItems } from "./library-items.ts";

@@ -4,12 +4,7 @@
  */
 
 import type { CallReply } from "../../contract/calls.ts";
-import {
-	periodsMax,
-	slotsMax,
-	turningPointCharsMax,
-	turningPointsMax,
-} from "../../contract/turning-point-views.ts";
+import { periodsMax, slotsMax, turningPointCharsMax, turningPointsMax } from "../../contract/turning-point-views.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { mostImportant } from "../../shared/account/turning-point-selection.ts";
 import { oneLine } from "../../shared/events/preview.ts";

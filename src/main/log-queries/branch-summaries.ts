@@ -1,13 +1,13 @@
 /** Names each branch of a session by what differs from its parent, and finds how it went. Runs on a reader thread. */
 import { LRUCache } from "lru-cache";
 import type { BranchSummary } from "../../contract/log-calls.ts";
-import type { SessionBranch } from "../../shared/session/session.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
 import { describeBranchChange } from "../../shared/command/command-differences.ts";
 import { oneLine } from "../../shared/events/preview.ts";
 import type { Health } from "../../shared/health/health.ts";
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
+import type { SessionBranch } from "../../shared/session/session.ts";
 import { fingerprintOf, type LogLocation } from "../session-store/log-location.ts";
 import { AccountIndex } from "./account-index.ts";
 import { manualCommands } from "./manual-commands.ts";

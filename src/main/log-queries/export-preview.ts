@@ -1,9 +1,9 @@
 /** Makes the start of an export in memory, with the code that writes its file. Runs on a reader thread. */
 
 import { setTimeout as delay } from "node:timers/promises";
-import type { Explanation } from "../../shared/batch/explanation.ts";
 import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import type { Explanation } from "../../shared/batch/explanation.ts";
 import { explainFailures } from "../batch/why/explain-session.ts";
 import { exportSession } from "../export/export.ts";
 import { withFileName } from "../export/source.ts";

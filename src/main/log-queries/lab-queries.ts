@@ -1,9 +1,6 @@
 /** The queries that list, read and compile labs and lessons. They run on a reader thread, so they may block. */
 
-import type { SweepRow } from "../../shared/batch/sweep-row.ts";
-import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import type { CallRequest } from "../../contract/calls.ts";
-import { reopenTask, type TaskFiles } from "../../application/design-task/saved-task.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
@@ -12,20 +9,23 @@ import { prepareSearch } from "../../engine/search/search-setup.ts";
 import { prepareSweep, type SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { type FailedRun, findDesignRemedies } from "../../engine/why/design-remedies.ts";
 import { serviceTables } from "../../os/registry.ts";
+import type { SweepRow } from "../../shared/batch/sweep-row.ts";
+import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
-import { type AssignedLesson, questionsToAssign } from "../assignment/new-assignment.ts";
+import { reopenTask, type TaskFiles } from "../../teaching/design-task/saved-task.ts";
 import { measuredLab, measurementSpec, offerQuestions, prepareMeasurement } from "../batch/measure/measurement.ts";
 import { withSweptSettings } from "../batch/swept-settings.ts";
 import { findCourseLesson } from "../catalog/course-catalog.ts";
 import type { FileSummaries } from "../catalog/file-summaries.ts";
 import { resolveLabName } from "../catalog/lab-catalog.ts";
-import { listLessons, readLesson } from "../lesson-catalog/lesson-catalog.ts";
-import { readLessonWithHistory } from "../lesson-catalog/lesson-history.ts";
-import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { checkEditedLab, type EditorCheck } from "../programs/editor-check.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { type LabOptions, prepareLab } from "../run/options.ts";
+import { type AssignedLesson, questionsToAssign } from "../teaching/assignment/new-assignment.ts";
+import { listLessons, readLesson } from "../teaching/lesson-catalog/lesson-catalog.ts";
+import { readLessonWithHistory } from "../teaching/lesson-catalog/lesson-history.ts";
+import { exportLessons } from "../teaching/lesson-export/export-lessons.ts";
 import { describeLabFully, listLabs, readUserLab, type StoredLab } from "./labs.ts";
 import { prepareTask } from "./prepare-task.ts";
 import type { QueryHandlers } from "./query-hooks.ts";

@@ -6,7 +6,7 @@
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { FileSummaries } from "../catalog/file-summaries.ts";
-import { courseQueries } from "../course/course-queries.ts";
+import { courseQueries } from "../teaching/course/course-queries.ts";
 import { runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";
 import { createLabQueries } from "./lab-queries.ts";
 import { createLogQueries, type LogQueryDependencies } from "./log-queries.ts";

@@ -1,20 +1,20 @@
 /** Derives a design task from a lab, and the designs to test it with. Runs on a reader thread. */
 
+import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
+import { nearbyValues } from "../../engine/design-test/neighbours.ts";
+import type { LabText } from "../../engine/run/lab-text.ts";
+import type { RawMap } from "../../lab-editor/raw-data.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
+import { formatLab, pick, startingDesign } from "../../shared/design/task.ts";
 import {
 	type DerivedTask,
 	deriveTask,
 	durationOf,
 	networkOf,
 	type TaskSource,
-} from "../../application/design-task/derive-task.ts";
-import { settingValue, withoutSettings, withSetting } from "../../application/design-task/model-lab.ts";
-import { defaultsId, type TaskForm } from "../../application/design-task/task-form.ts";
-import type { RawMap } from "../../lab-editor/raw-data.ts";
-import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
-import { nearbyValues } from "../../engine/design-test/neighbours.ts";
-import type { LabText } from "../../engine/run/lab-text.ts";
-import { registry, serviceTables } from "../../os/registry.ts";
-import { formatLab, pick, startingDesign } from "../../shared/design/task.ts";
+} from "../../teaching/design-task/derive-task.ts";
+import { settingValue, withoutSettings, withSetting } from "../../teaching/design-task/model-lab.ts";
+import { defaultsId, type TaskForm } from "../../teaching/design-task/task-form.ts";
 
 /** Differs from the model design in one thing, or in having the defaults of all open settings. */
 export interface Neighbour {

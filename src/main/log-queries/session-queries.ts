@@ -1,16 +1,14 @@
 /** The queries about a session file as a whole. They run on a reader thread, so they may block. */
 
-import { handInField } from "../../application/assignment/hand-in.ts";
 import type { CallReply } from "../../contract/calls.ts";
 import type { FaultCommand } from "../../contract/cause-calls.ts";
-import { toBranchOrigin } from "../../shared/session/note-pins.ts";
-import type { NoteChange, SessionNote } from "../../shared/session/session.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { omitFault } from "../../engine/faults/omitted-faults.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { runsProcess } from "../../shared/projection/program-nodes.ts";
-import { readHandInBackup } from "../assignment/hand-in-backup.ts";
-import { extractRun } from "../assignment/save-hand-in.ts";
+import { toBranchOrigin } from "../../shared/session/note-pins.ts";
+import type { NoteChange, SessionNote } from "../../shared/session/session.ts";
+import { handInField } from "../../teaching/assignment/hand-in.ts";
 import { readSavedBatch } from "../batch/saved-batch.ts";
 import type { FileSummaries } from "../catalog/file-summaries.ts";
 import { placedNotes } from "../export/note-pins.ts";
@@ -29,6 +27,8 @@ import { recoverSession } from "../session-store/recover-session.ts";
 import { readRevision } from "../session-store/revision.ts";
 import { SessionWriter } from "../session-store/writer.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
+import { readHandInBackup } from "../teaching/assignment/hand-in-backup.ts";
+import { extractRun } from "../teaching/assignment/save-hand-in.ts";
 import type { OpenLogs } from "./open-logs.ts";
 import type { QueryHandlers } from "./query-hooks.ts";
 import { describeSession, readSearchedNotes, summariseSession } from "./summaries.ts";

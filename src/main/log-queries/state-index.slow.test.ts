@@ -5,10 +5,10 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
-import { storedKinds } from "../../shared/session/session.ts";
 import { registry } from "../../os/registry.ts";
 import { recordKindWord } from "../../shared/events/event-record.ts";
 import { eventSchema } from "../../shared/events/event-schema.ts";
+import { storedKinds } from "../../shared/session/session.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { StateIndex } from "./state-index.ts";

@@ -6,7 +6,6 @@
 
 import type { CallReply, CallRequest } from "../../contract/calls.ts";
 import { flightsMax } from "../../contract/views.ts";
-import type { SessionDetail } from "../../shared/session/session.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -17,6 +16,7 @@ import { FlightTracker } from "../../shared/projection/flight-tracker.ts";
 import { LatestFacts } from "../../shared/projection/latest-facts.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import type { TrafficFold } from "../../shared/projection/traffic/traffic-fold.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import { atUsOf, type OpenLog } from "../session-store/log-location.ts";
 import { toLostFlightView } from "../simulation/flight-views.ts";
 import { lossVisibleUs, RecentLosses } from "../simulation/recent-losses.ts";

@@ -1,12 +1,12 @@
 /** Summarises a session for the library without scanning its log. */
 
 import type { CallReply } from "../../contract/calls.ts";
-import { lessonTitleFile } from "../../shared/session/session.ts";
 import { type CheckResult, readStoredResult } from "../../shared/check/result.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";
 import { labIdentity } from "../../shared/plan/lab-identity.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
+import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { FileSummaries } from "../catalog/file-summaries.ts";
 import type { Session } from "../session-store/reader.ts";
 import { buildThumbnail } from "./thumbnails.ts";

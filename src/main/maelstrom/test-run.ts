@@ -1,6 +1,5 @@
 /** Runs the seeds of a test on this thread, and repeats or saves the run that its report describes. Thread: main. */
 
-import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { AppliedFaults } from "../../engine/faults/applied-faults.ts";
@@ -14,6 +13,7 @@ import type { SearchSetup } from "../../engine/search/search-setup.ts";
 import { addSeed, nothingTried, sumByKind } from "../../engine/search/search-tally.ts";
 import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../../engine/search/seed-search.ts";
 import { serviceTables } from "../../os/registry.ts";
+import { testVerdict } from "../../shared/batch/test-verdict.ts";
 import { citationsOfDelay, locateViolation } from "../../shared/check/violation.ts";
 import type { WaitNote } from "../../shared/check/wait-note.ts";
 import type { PlainValue } from "../../shared/codec.ts";

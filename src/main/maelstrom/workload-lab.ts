@@ -1,7 +1,6 @@
 /** Builds the lab and the test for a Maelstrom workload from the options of `quorate test`. */
 
 import { stringify } from "yaml";
-import { testEventsMaxDefault, testSpec } from "../../shared/batch/test-spec.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { prepareSearch, type SearchSetup } from "../../engine/search/search-setup.ts";
 import {
@@ -15,6 +14,7 @@ import { finalPatienceUs } from "../../os/maelstrom/kafka/driver.ts";
 import type { TopologyName } from "../../os/maelstrom/topology.ts";
 import type { ConsistencyModel } from "../../os/maelstrom/transactions/models.ts";
 import { latestProtocolVersion } from "../../os/program/stdio-protocol.ts";
+import { testEventsMaxDefault, testSpec } from "../../shared/batch/test-spec.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";

@@ -1,5 +1,5 @@
 /** Finds the learning platform that shows this page. Runs on the page. @source ADL, SCORM 2004 Run-Time Environment, 3.3 */
-import type { ScormApi } from "../../application/platform/scorm.ts";
+import type { ScormApi } from "../../teaching/platform/scorm.ts";
 
 /** @returns the API of this window or of an ancestor that the page may read */
 function findInAncestors(start: Window | null): ScormApi | null {

@@ -2,8 +2,9 @@
  * Entry of the one-file page. Starts the lab service on a worker and then the window, and connects them through the
  * same bridge as Electron's preload script. Its notices are outside the window, which may not have started.
  */
-import { launch } from "../../application/platform/scorm.ts";
+
 import { QuorateError } from "../../shared/errors.ts";
+import { launch } from "../../teaching/platform/scorm.ts";
 import { type FileContents, pageEndId } from "../files/page-html.ts";
 import { findPlatformApi } from "./find-platform.ts";
 import { type FromService, pageFiles, type ServiceStart, type StorageProblem, windowFolder } from "./page-protocol.ts";

@@ -1,9 +1,9 @@
 /** Decides on which worker a thread handles a message, from the declarations of its tasks. */
 import { required } from "../../shared/errors.ts";
-import { workerTaskNeeds } from "../assignment/worker-tasks.ts";
 import { batchTaskNeeds } from "../batch/batch-tasks.ts";
 import { queryNeedsOf } from "../log-queries/query-needs.ts";
 import { type ClusterJob, clusterJobNeeds, type ToCluster } from "../simulation/cluster-protocol.ts";
+import { workerTaskNeeds } from "../teaching/assignment/worker-tasks.ts";
 import { type TaskDeclaration, type TaskNeeds, withFiles, withoutFiles } from "../threads/task-needs.ts";
 import { type ToWorker, warmUpTask } from "../threads/worker-protocol.ts";
 import type { Route } from "./node/worker-threads.ts";

@@ -6,7 +6,7 @@
 import { SerialQueue } from "../../shared/serial-queue.ts";
 import { installedCoursePath } from "../catalog/course-catalog.ts";
 import type { PageCourse } from "../files/page-html.ts";
-import { earlierProgressFolder, progressFileName } from "../progress/progress-database.ts";
+import { earlierProgressFolder, progressFileName } from "../teaching/progress/progress-database.ts";
 import {
 	type Changes,
 	listPaths,

@@ -1,15 +1,15 @@
 /** What each thread of the lab service runs in the page. */
 import { registry } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { workerTasks } from "../assignment/worker-tasks.ts";
 import { batchTasks } from "../batch/batch-tasks.ts";
 import { serveQueries } from "../log-queries/serve-queries.ts";
-import type { ProgressThreadData } from "../progress/progress-protocol.ts";
-import { ProgressStore } from "../progress/progress-store.ts";
-import { ProgressTransfer } from "../progress/progress-transfer.ts";
 import { DirectRecorder } from "../session-store/direct-recorder.ts";
 import { executeJob } from "../simulation/cluster-job.ts";
 import type { ClusterJob } from "../simulation/cluster-protocol.ts";
+import { workerTasks } from "../teaching/assignment/worker-tasks.ts";
+import type { ProgressThreadData } from "../teaching/progress/progress-protocol.ts";
+import { ProgressStore } from "../teaching/progress/progress-store.ts";
+import { ProgressTransfer } from "../teaching/progress/progress-transfer.ts";
 import { HandlerProgress } from "../threads/handler-progress.ts";
 import { serveMethods, serveTasks } from "../threads/serve-requests.ts";
 import type { ThreadPort } from "../threads/thread-port.ts";

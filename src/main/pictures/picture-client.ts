@@ -1,8 +1,8 @@
 /** The picture intake for files on disk. Lessons are read synchronously, so it waits for the thread with the codec. */
 import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { LRUCache } from "lru-cache";
-import { planIntake } from "../../application/lesson/pictures/picture-intake.ts";
-import type { PictureFiles, TakenPictures } from "../../application/lesson/pictures/pictures.ts";
+import { planIntake } from "../../teaching/lesson/pictures/picture-intake.ts";
+import type { PictureFiles, TakenPictures } from "../../teaching/lesson/pictures/pictures.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 

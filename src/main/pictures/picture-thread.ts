@@ -3,8 +3,8 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { workerData } from "node:worker_threads";
 import type { CanvasKit } from "canvaskit-wasm";
-import { type Drawing, takePictures } from "../../application/lesson/pictures/picture-intake.ts";
 import { required } from "../../shared/errors.ts";
+import { type Drawing, takePictures } from "../../teaching/lesson/pictures/picture-intake.ts";
 import { builtFile } from "../threads/thread-entry.ts";
 import type { PictureJob } from "./picture-client.ts";
 

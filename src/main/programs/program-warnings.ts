@@ -1,12 +1,12 @@
 /** The warnings about programs, for the command line. Import it on demand, because it loads a parser. */
 import { dirname, join } from "node:path";
-import { type ProgramApi, readProgramApi } from "../../application/program-check/program-api.ts";
-import { findWarnings, mainPathsOf } from "../../application/program-check/warnings.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { bundleProgram, type ProgramProblem } from "../../shared/program/bundle.ts";
 import { findIn } from "../../shared/program/resolve-import.ts";
 import { serviceNamesOf } from "../../shared/projection/program-nodes.ts";
+import { type ProgramApi, readProgramApi } from "../../teaching/program-check/program-api.ts";
+import { findWarnings, mainPathsOf } from "../../teaching/program-check/warnings.ts";
 import { readApiDefinitions } from "./editor-support.ts";
 import { readProgram } from "./program-files.ts";
 

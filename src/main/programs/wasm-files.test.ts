@@ -14,8 +14,8 @@ import { attachFiles } from "../../shared/program/attached-files.ts";
 import { programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
 import { readLab } from "../catalog/lab-catalog.ts";
 import { sha256Hex } from "../files/hash.ts";
-import { attachPickedPrograms, readLessonLab } from "../lesson-catalog/lesson-lab-files.ts";
 import { packModule, unpackModule } from "../sandbox/packed-module.ts";
+import { attachPickedPrograms, readLessonLab } from "../teaching/lesson-catalog/lesson-lab-files.ts";
 import { readProgram } from "./program-files.ts";
 
 let root: string;

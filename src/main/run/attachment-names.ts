@@ -1,12 +1,12 @@
 /** Names the user's files in a session, which keeps them even after `rm`. */
 
-import { attachmentNameCharsMax, attachmentNamesMax } from "../../shared/session/attachment-text.ts";
-import { attachmentSessionFormatVersion } from "../../shared/session/session.ts";
 import { attachmentIdOf } from "../../shared/command/attachment-clause.ts";
 import { findAskedFile } from "../../shared/command/written-line.ts";
 import { oneLine } from "../../shared/events/preview.ts";
 import { listAttachmentFiles } from "../../shared/lab/attachment-files.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
+import { attachmentNameCharsMax, attachmentNamesMax } from "../../shared/session/attachment-text.ts";
+import { attachmentSessionFormatVersion } from "../../shared/session/session.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 
 /** Of all branches of the session's run, each name once. */

@@ -3,7 +3,6 @@
  * tracked: any other result depends on later events, so it is taken from the results of the finished run.
  */
 
-import type { RecordedCheckResult } from "../../shared/session/session.ts";
 import { type CheckFold, isUpperBound } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
@@ -22,6 +21,7 @@ import { toOccurrence } from "../../shared/narration/occurrence-list.ts";
 import { longLabelCharsMax, type Occurrence } from "../../shared/narration/turning-point.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { splitExplanation } from "../../shared/program/judge-report.ts";
+import type { RecordedCheckResult } from "../../shared/session/session.ts";
 
 function isViolatedByOneEvent({ subject, operator, when }: Check): boolean {
 	if (when.isLastOnly === true) return false;

@@ -3,7 +3,6 @@
  * An unchanged part reproduces its events. Invariants have versions too, but they affect only the results of checks.
  */
 
-import type { SessionHeader } from "../../shared/session/session.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import { collectInvariants } from "../../core/invariants.ts";
 import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";
@@ -18,6 +17,7 @@ import { programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { SessionHeader } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 
 export const kernelPart = "kernel";

@@ -2,7 +2,7 @@
  * Recovers the run behind a format 1 answer. That format referred to a session file instead of logging the student's
  * commands.
  */
-import { logLimits, type RecoveredRun } from "../../application/lesson/progress/action-log.ts";
+import { logLimits, type RecoveredRun } from "../../teaching/lesson/progress/action-log.ts";
 import type { Session } from "../session-store/reader.ts";
 import { externalCommands } from "./external-commands.ts";
 

@@ -3,7 +3,6 @@
  * Feed it the log once, in order; it then answers for any time up to there.
  */
 
-import type { SessionHead } from "../../shared/session/session.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { serviceTables } from "../../os/registry.ts";
@@ -15,6 +14,7 @@ import type { Telling } from "../../shared/narration/narration.ts";
 import { toOccurrence } from "../../shared/narration/occurrence-list.ts";
 import type { Occurrence, TurningPoint } from "../../shared/narration/turning-point.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { SessionHead } from "../../shared/session/session.ts";
 import { CheckViolations } from "./check-violations.ts";
 
 export type RunEnd = Pick<SessionHead, "eventCount" | "untilUs" | "finished" | "verdicts">;

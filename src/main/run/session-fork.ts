@@ -6,7 +6,6 @@
 import { hash } from "node:crypto";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
-import type { SessionDetail } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import { withoutAttachmentId } from "../../shared/command/attachment-clause.ts";
@@ -16,6 +15,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { ScenarioAttachments } from "../../shared/lab/scenario-attachments.ts";
 import { withAttachments } from "../../shared/plan/attachments.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { ForkPoint, RunTask, Speed } from "../simulation/cluster-protocol.ts";

@@ -1,10 +1,10 @@
 /** "Run again with this version": the lab, seed and commands of a saved branch, as the input of a new run. */
 
-import type { SessionDetail } from "../../shared/session/session.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { compileLabText, recoverOverrides } from "../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import { openSession } from "../session-store/reader.ts";
 import { externalCommands } from "./external-commands.ts";
 

@@ -1,10 +1,11 @@
 /** Tells the stories of a recorded branch, with the nodes' state from its rerun. */
-import { lessonTitleFile } from "../../shared/session/session.ts";
+
 import type { EventSource } from "../../engine/story/recorded-log.ts";
 import type { StoryQuestion } from "../../engine/story/request-choice.ts";
 import { RunReading } from "../../engine/story/run-reading.ts";
 import { tellStory } from "../../engine/story/tell-story.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
+import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { Story, StorySubject } from "../../shared/story/story.ts";
 import type { ClusterState } from "../../shared/story/storyteller.ts";
 import type { Session } from "../session-store/reader.ts";

@@ -3,12 +3,7 @@
  * runs, uploads and pending calls. See `resumable-stream.ts` for the protocol.
  */
 import type { WebSocket } from "ws";
-import {
-	closeCodes,
-	heartbeatIntervalMs,
-	isFinalClose,
-	ResumableStream,
-} from "../../contract/resumable-stream.ts";
+import { closeCodes, heartbeatIntervalMs, isFinalClose, ResumableStream } from "../../contract/resumable-stream.ts";
 import type { Connection } from "../lab-service/connection/connection.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 

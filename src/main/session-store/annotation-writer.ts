@@ -1,5 +1,7 @@
 /** Writes notes, answers and fields to a session. The session writer commits them. */
 
+import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
+import { assert } from "../../shared/errors.ts";
 import {
 	type NoteChange,
 	type SessionAnswer,
@@ -7,8 +9,6 @@ import {
 	type SessionNote,
 	sessionLimits,
 } from "../../shared/session/session.ts";
-import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
-import { assert } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
 import { deleteNote, findNoteId, insertAnswer, insertNote, putField, putPin } from "./annotations.ts";
 

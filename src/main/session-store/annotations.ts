@@ -3,6 +3,8 @@
  * rows.ts, and one hash over all of them is part of the file's seal (see seal.ts).
  */
 
+import { sameBytes } from "../../shared/encoding/bytes.ts";
+import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import {
 	type LabFile,
 	type NotePin,
@@ -11,8 +13,6 @@ import {
 	type SessionNote,
 	sessionLimits,
 } from "../../shared/session/session.ts";
-import { sameBytes } from "../../shared/encoding/bytes.ts";
-import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import type { Database, Row } from "../database/database.ts";
 import { sha256 } from "../files/hash.ts";
 import { anyNaN, isHash, isIntegerInRange, isText, lastInsertId, readIntegerColumn, storedBranch } from "./rows.ts";

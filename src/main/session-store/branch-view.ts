@@ -1,8 +1,8 @@
 /** The readable part of a checked branch: all of it in an intact file, a prefix in a damaged one. */
 
-import type { SessionBranch } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import type { SessionBranch } from "../../shared/session/session.ts";
 import type { CheckedBranch } from "./integrity-check.ts";
 import { readVerdicts } from "./session-json.ts";
 

@@ -6,9 +6,9 @@
  * the block. Words are little-endian.
  */
 import { constants as zlib, zstdCompressSync, zstdDecompressSync } from "node:zlib";
-import { sessionLimits } from "../../shared/session/session.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import { recordLengthWord } from "../../shared/events/event-record.ts";
+import { sessionLimits } from "../../shared/session/session.ts";
 import { sha256 } from "../files/hash.ts";
 import type { SelectedRecords } from "./recording.ts";
 import type { SealedBlock, SealedPart } from "./seal.ts";

@@ -1,8 +1,8 @@
 /** Recorder that writes synchronously on the kernel's thread. */
 
-import type { NoteChange } from "../../shared/session/session.ts";
 import type { LogBlock } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
+import type { NoteChange } from "../../shared/session/session.ts";
 import {
 	BlockSelector,
 	type CommandToRecord,

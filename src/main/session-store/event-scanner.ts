@@ -1,10 +1,10 @@
 /** Finds, checks and unpacks the event blocks of one run in an open session file, one part at a time. */
 
-import type { SessionDetail } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import type { QuorateError } from "../../shared/errors.ts";
 import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
+import type { SessionDetail } from "../../shared/session/session.ts";
 import type { Database } from "../database/database.ts";
 import { sha256 } from "../files/hash.ts";
 import type { BranchView } from "./branch-view.ts";

@@ -1,9 +1,9 @@
 /** Locates a log in a session file, reads record headers and iterates backwards. Independent of live runs. */
 
-import type { RecordedCommand, SessionHead, SessionHeader } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { type EventKind, eventSchema } from "../../shared/events/event-schema.ts";
+import type { RecordedCommand, SessionHead, SessionHeader } from "../../shared/session/session.ts";
 import type { EventQuery, Session, StoredEvent } from "./reader.ts";
 
 /** A branch of a session, as the lab service knows it at the time of a query. */

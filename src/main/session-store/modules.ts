@@ -3,7 +3,6 @@
  * its deflated bytes once for all runs and branches.
  */
 import { LRUCache } from "lru-cache";
-import { sessionLimits } from "../../shared/session/session.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import {
@@ -14,6 +13,7 @@ import {
 } from "../../shared/program/module-references.ts";
 import type { PackedModule } from "../../shared/program/program.ts";
 import { isWasmPath, programLimits } from "../../shared/program/source-path.ts";
+import { sessionLimits } from "../../shared/session/session.ts";
 import type { Database } from "../database/database.ts";
 import { sha256, sha256Hex } from "../files/hash.ts";
 import { unpackModule } from "../sandbox/packed-module.ts";

@@ -7,9 +7,9 @@
  */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { type NoteChange, sessionDetails } from "../../shared/session/session.ts";
 import type { LogBlock } from "../../core/log-sink.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { type NoteChange, sessionDetails } from "../../shared/session/session.ts";
 import { StandbyWorker } from "../threads/standby-worker.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 import {

@@ -4,8 +4,8 @@
  * message costs more than a copy.
  */
 
-import type { NoteChange } from "../../shared/session/session.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
+import type { NoteChange } from "../../shared/session/session.ts";
 import type { BlockInput, CommandToRecord, RecordingEnd, RecordingTarget } from "./recording.ts";
 
 /** Word indices in the shared control block. */

@@ -4,8 +4,8 @@
  * buffers, so that the kernel never blocks on it.
  */
 import { type MessagePort, parentPort } from "node:worker_threads";
-import { sessionDetails } from "../../shared/session/session.ts";
 import { assert, serialiseError } from "../../shared/errors.ts";
+import { sessionDetails } from "../../shared/session/session.ts";
 import { openSession } from "./reader.ts";
 import {
 	control,

@@ -3,8 +3,8 @@
  * thread and the direct recorder.
  */
 
-import type { NoteChange } from "../../shared/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import type { NoteChange } from "../../shared/session/session.ts";
 import { packRecords } from "./compression.ts";
 import type { BlockInput, CommandToRecord, RecordingEnd, RecordingTarget } from "./recording.ts";
 import { translateError } from "./session-errors.ts";

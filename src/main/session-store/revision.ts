@@ -1,7 +1,8 @@
 /** Identifies the content of a session file. Its bytes cannot, because a copy through SQLite changes some of them. */
-import { handInField } from "../../application/assignment/hand-in.ts";
+
 import { numberNotes, toBranchOrigin } from "../../shared/session/note-pins.ts";
 import type { SessionNote } from "../../shared/session/session.ts";
+import { handInField } from "../../teaching/assignment/hand-in.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { fingerprintOf } from "./log-location.ts";
 import type { Session } from "./reader.ts";

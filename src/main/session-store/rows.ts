@@ -6,9 +6,9 @@
  * `storedBranch`. Functions that take a run convert it themselves.
  */
 
-import { type RecordedCommand, sessionLimits } from "../../shared/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { type CommandOrigin, commandOrigins } from "../../shared/events/event-schema.ts";
+import { type RecordedCommand, sessionLimits } from "../../shared/session/session.ts";
 import type { Database, Row } from "../database/database.ts";
 import type { PackedPart } from "./compression.ts";
 import type { BranchRow, SealedBlock, SealedPart } from "./seal.ts";

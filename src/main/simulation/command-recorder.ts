@@ -3,7 +3,6 @@
  * without the command. The log is the only source of truth. Runs on the cluster thread.
  */
 
-import type { RecordedCommand } from "../../shared/session/session.ts";
 import type { RecordedCommand as GivenCommand } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { decode } from "../../shared/codec.ts";
@@ -11,6 +10,7 @@ import { assert } from "../../shared/errors.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import { type CommandOrigin, commandOrigins } from "../../shared/events/event-schema.ts";
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
+import type { RecordedCommand } from "../../shared/session/session.ts";
 
 const refusedKindId = kindId("commandRefused");
 const sequenceWord = offsetOf("commandApplied", "commandSequence");

@@ -1,6 +1,6 @@
 /** Translates between the window's state and routes. */
 
-import { assignCases } from "../../application/assignment/student.ts";
+import { assignCases } from "../../teaching/assignment/student.ts";
 import type { Editors } from "../features/lab-editor/state/editors.ts";
 import type { LessonEditors } from "../features/lesson-editor/state/lesson-editors.ts";
 import type { Marking } from "../features/marking/state/marking.ts";

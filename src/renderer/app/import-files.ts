@@ -1,9 +1,9 @@
 /** Opens each kind of file on its screen, whether it was dropped, picked, or opened by the host. */
 
-import { assignmentLimits, readAssignment } from "../../application/assignment/assignment.ts";
 import type { OpenedFile } from "../../contract/opened-file.ts";
-import { documentLimits } from "../../application/lesson-editor/lesson-document.ts";
 import { type FileKind, guessKindByName, requireOpenable } from "../../shared/text/file-kind.ts";
+import { assignmentLimits, readAssignment } from "../../teaching/assignment/assignment.ts";
+import { documentLimits } from "../../teaching/lesson-editor/lesson-document.ts";
 import { readFileKind, readFileText } from "../state/file-text.ts";
 import { uploadFile } from "../state/upload.ts";
 import { strings } from "../strings.ts";

@@ -1,6 +1,6 @@
 /** Saves the work of a learner as a file, to continue on another computer. */
 
-import { knownNames } from "../../application/learner/learner-names.ts";
+import { knownNames } from "../../contract/learner-names.ts";
 import type { Learner } from "../features/learners/state/learner.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { forgetLearnerTexts } from "../state/session-storage.ts";

@@ -1,17 +1,17 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
 
-import { type Assignment, editionOf, readAssignment } from "../../application/assignment/assignment.ts";
-import { formatDeadline } from "../../application/assignment/deadline.ts";
-import { compareAssignments, newerAssignment } from "../../application/assignment/lineage.ts";
-import type { AssignedCase } from "../../application/assignment/student.ts";
 import { describeUnmetNeeds } from "../../contract/capabilities.ts";
 import { lessonNeeds } from "../../contract/material-needs.ts";
-import type { CourseItem } from "../../application/course/course.ts";
-import type { Lesson } from "../../application/lesson/lesson.ts";
-import type { ActionLog } from "../../application/lesson/progress/action-log.ts";
-import { recentWorkMs, withApplicableOpening } from "../../application/lesson/progress/earlier-question.ts";
-import { defaultLessonSeed } from "../../application/lesson/progress/simulation.ts";
-import type { LessonPart } from "../../application/lesson/step-count.ts";
+import { type Assignment, editionOf, readAssignment } from "../../teaching/assignment/assignment.ts";
+import { formatDeadline } from "../../teaching/assignment/deadline.ts";
+import { compareAssignments, newerAssignment } from "../../teaching/assignment/lineage.ts";
+import type { AssignedCase } from "../../teaching/assignment/student.ts";
+import type { CourseItem } from "../../teaching/course/course.ts";
+import type { Lesson } from "../../teaching/lesson/lesson.ts";
+import type { ActionLog } from "../../teaching/lesson/progress/action-log.ts";
+import { recentWorkMs, withApplicableOpening } from "../../teaching/lesson/progress/earlier-question.ts";
+import { defaultLessonSeed } from "../../teaching/lesson/progress/simulation.ts";
+import type { LessonPart } from "../../teaching/lesson/step-count.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";
 import { findStepOfPart } from "../features/lessons/state/lesson-part.ts";

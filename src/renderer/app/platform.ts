@@ -1,5 +1,5 @@
 /** Connects the platform's copy to the window: the browser's events, warnings, and the course's completion. */
-import type { PlatformLaunch } from "../../application/platform/scorm.ts";
+import type { PlatformLaunch } from "../../teaching/platform/scorm.ts";
 import { isCourseCompleted } from "../features/platform/state/completion.ts";
 import type { PlatformState, PlatformSync, SendProblem } from "../features/platform/state/platform-sync.ts";
 import { strings } from "../strings.ts";

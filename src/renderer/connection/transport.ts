@@ -3,7 +3,7 @@
  * to the page's origin. Does not parse frames.
  */
 import type { ByteTransport } from "../../contract/client.ts";
-import type { PlatformLaunch } from "../../application/platform/scorm.ts";
+import type { PlatformLaunch } from "../../teaching/platform/scorm.ts";
 import { SocketTransport } from "./socket-transport.ts";
 
 /** The API that the preload script or the page's loader exposes. */

@@ -1,8 +1,8 @@
 /** Asks a teacher what changed answers and texts mean for students' work, and marks the words that differ. */
 import { type ReactElement, type ReactNode, useId } from "react";
-import type { ChangedAnswer, CorrectionChoices } from "../../application/assignment/correction/correction.ts";
-import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
-import type { Rewording } from "../../application/lesson/editions/next-edition.ts";
+import type { ChangedAnswer, CorrectionChoices } from "../../teaching/assignment/correction/correction.ts";
+import { qualifiedQuestionId } from "../../teaching/assignment/questions.ts";
+import type { Rewording } from "../../teaching/lesson/editions/next-edition.ts";
 import { strings } from "../strings.ts";
 
 const labels = strings.changes;

@@ -1,6 +1,6 @@
 /** Shows and edits a deadline or an opening date, always with its time zone. */
 import { type ReactElement, type SyntheticEvent, useState } from "react";
-import { deadlineSchema, formatDeadline, toDeadline } from "../../application/assignment/deadline.ts";
+import { deadlineSchema, formatDeadline, toDeadline } from "../../teaching/assignment/deadline.ts";
 import { hasPassed } from "../state/deadline-passed.ts";
 import { strings } from "../strings.ts";
 

@@ -1,7 +1,7 @@
 /** One of a lesson's pictures, or its description if the lesson does not carry it. Never loads an address. */
 import { createContext, type ReactNode, type SyntheticEvent, useContext, useRef, useState } from "react";
-import { pictureNameOf } from "../../application/lesson/pictures/picture-paths.ts";
-import type { Pictures } from "../../application/lesson/pictures/pictures.ts";
+import { pictureNameOf } from "../../teaching/lesson/pictures/picture-paths.ts";
+import type { Pictures } from "../../teaching/lesson/pictures/pictures.ts";
 import { strings } from "../strings.ts";
 import { Dialog } from "./Dialog.tsx";
 

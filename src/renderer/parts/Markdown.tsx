@@ -4,7 +4,7 @@
  */
 import type { MarkedToken, Token, Tokens } from "marked";
 import { Fragment, type ReactElement, type ReactNode, useMemo } from "react";
-import { isExternalAddress, lexMarkdown, type TextToken } from "../../application/lesson/text/markdown-tokens.ts";
+import { isExternalAddress, lexMarkdown, type TextToken } from "../../teaching/lesson/text/markdown-tokens.ts";
 import { ExternalLink } from "./ExternalLink.tsx";
 import { LessonPicture } from "./LessonPicture.tsx";
 import { MathFormula } from "./MathFormula.tsx";

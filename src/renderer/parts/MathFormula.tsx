@@ -1,6 +1,6 @@
 /** Displays a formula as MathML, or as typed if its TeX is invalid. */
 import { createElement, type ReactElement, type ReactNode, useMemo } from "react";
-import { type Formula, type MathElement, toMathMl } from "../../application/lesson/text/formula.ts";
+import { type Formula, type MathElement, toMathMl } from "../../teaching/lesson/text/formula.ts";
 
 function renderNode(node: MathElement | string): ReactNode {
 	if (typeof node === "string") return node;

@@ -1,16 +1,16 @@
 /** Top-level state of the window and its initial value. Pure. */
 
-import type { Assignment } from "../../application/assignment/assignment.ts";
 import type { CallReply } from "../../contract/calls.ts";
 import type { Capability } from "../../contract/capabilities.ts";
 import type { Reachability } from "../../contract/client.ts";
 import type { OwnLabView } from "../../contract/own-lab-calls.ts";
 import type { HandInView } from "../../contract/progress-calls.ts";
 import type { TeachingItem } from "../../contract/teaching-calls.ts";
-import type { TaskEdits } from "../../application/design-task/task-edits.ts";
-import type { LessonPart } from "../../application/lesson/step-count.ts";
 import type { Point } from "../../drawing/geometry/points.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
+import type { Assignment } from "../../teaching/assignment/assignment.ts";
+import type { TaskEdits } from "../../teaching/design-task/task-edits.ts";
+import type { LessonPart } from "../../teaching/lesson/step-count.ts";
 import type { LessonController } from "../features/lessons/state/lesson-controller.ts";
 import type { RunComparison } from "../features/run/state/comparison/run-comparison.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";

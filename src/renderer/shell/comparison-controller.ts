@@ -1,7 +1,7 @@
 /** Starts, opens, closes and swaps the second run of a side-by-side comparison, and finishes both. No rendering. */
 
-import type { Fix } from "../../shared/batch/explanation.ts";
 import type { FaultCommand } from "../../contract/cause-calls.ts";
+import type { Fix } from "../../shared/batch/explanation.ts";
 import { type ErrorCode, QuorateError } from "../../shared/errors.ts";
 import { canAdvance, canBeResumed, commandDestination } from "../features/run/state/commands/run-commands.ts";
 import { RunComparison } from "../features/run/state/comparison/run-comparison.ts";

@@ -1,7 +1,7 @@
 /** A location in the app, as stored in a browser history entry. Pure. */
 import { draftId } from "../../contract/editor-calls.ts";
-import { lessonOrigin } from "../../application/lesson-editor/lesson-document.ts";
 import { branchNumber, type Infer, sessionId, text, z } from "../../shared/encoding/schema.ts";
+import { lessonOrigin } from "../../teaching/lesson-editor/lesson-document.ts";
 import { editorRoute } from "./editor-route.ts";
 
 /** An open run takes precedence over the lesson, and the lesson over the page. */

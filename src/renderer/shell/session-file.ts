@@ -1,8 +1,8 @@
 /** Follows the file of the displayed session, and saves to it. No rendering. */
 
 import type { CallReply } from "../../contract/calls.ts";
-import { describeAttachments } from "../../shared/session/attachment-text.ts";
 import { SerialQueue } from "../../shared/serial-queue.ts";
+import { describeAttachments } from "../../shared/session/attachment-text.ts";
 import type { NoteDrafts } from "../features/run/state/notes/note-drafts.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";
 import { LatestRequest } from "../state/latest-request.ts";

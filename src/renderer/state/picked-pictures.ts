@@ -1,8 +1,9 @@
 /** The picture intake for files that are picked or dropped, with the browser's canvas as its codec. */
-import { type PictureCodec, takePictures } from "../../application/lesson/pictures/picture-intake.ts";
-import { isPicturePath } from "../../application/lesson/pictures/picture-paths.ts";
-import { isHeicName, type PictureFiles, sourceLimits } from "../../application/lesson/pictures/pictures.ts";
+
 import { QuorateError, required } from "../../shared/errors.ts";
+import { type PictureCodec, takePictures } from "../../teaching/lesson/pictures/picture-intake.ts";
+import { isPicturePath } from "../../teaching/lesson/pictures/picture-paths.ts";
+import { isHeicName, type PictureFiles, sourceLimits } from "../../teaching/lesson/pictures/pictures.ts";
 
 const canvasCodec: PictureCodec = async (bytes, { width, height, matrix, quality }) => {
 	const bitmap = await createImageBitmap(new Blob([bytes.slice()])).catch(() => undefined);

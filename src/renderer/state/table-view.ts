@@ -2,8 +2,9 @@
  * The search and the order of a table's rows. The order is fixed when the user sorts, so that a row stays in place
  * while its values are edited. Renders nothing.
  */
-import { compareText, nameSortKey } from "../../application/marking/names.ts";
+
 import { createWordFilter } from "../../shared/text/word-filter.ts";
+import { compareText, nameSortKey } from "../../teaching/marking/names.ts";
 
 /** Null is an empty cell, which comes last in both directions. */
 export type SortValue = string | number | null;

@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import { labIds, labPlan } from "../../../test/support/runs/lab-run.ts";
-import { lessonViewsOf } from "../../application/lesson/views.ts";
 import { captionsForPlan } from "../../drawing/run-captions.ts";
 import { captionsByName, serviceProfiles } from "../../os/profiles.ts";
+import { lessonViewsOf } from "../../teaching/lesson/views.ts";
 import { lessonPartsByName, resolveView, viewsByName, viewsForPlan } from "./registry.ts";
 
 vi.mock("uplot", () => ({ default: {} }));

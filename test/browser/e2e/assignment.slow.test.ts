@@ -7,12 +7,12 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { readKey } from "../../../src/application/assignment/assignment.ts";
-import { computeTotal } from "../../../src/application/assignment/marked-hand-in.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { markHandIn } from "../../../src/main/teaching/assignment/mark-hand-in.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { computeTotal } from "../../../src/teaching/assignment/marked-hand-in.ts";
 import { pingLesson } from "../../support/teaching/assignment.ts";
 import { teacherList } from "./teacher-list.ts";
 import { setUpWindow } from "./window-fixture.ts";

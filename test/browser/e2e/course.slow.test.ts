@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { startRoute } from "../../../src/renderer/shell/route.ts";
+import { type Course, courseJson, readCourse } from "../../../src/teaching/course/course.ts";
 import { pingLesson } from "../../support/teaching/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";
 import { reloadAt } from "./reload-at.ts";

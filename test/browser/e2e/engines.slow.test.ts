@@ -5,10 +5,10 @@
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { pageFile } from "../../../scripts/build-state.mjs";
-import type { LessonBlock, LessonStep } from "../../../src/application/lesson/lesson.ts";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { openWebLab, type WebLab } from "../../../src/main/server/web-lab.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
+import type { LessonBlock, LessonStep } from "../../../src/teaching/lesson/lesson.ts";
 import { browserEngines } from "../../support/browser/browser-engines.ts";
 import { isDeep } from "../../support/depth.ts";
 import { labText } from "../../support/runs/lab-run.ts";

@@ -4,7 +4,7 @@
  * every lesson.
  */
 import { beforeAll, expect, test } from "vitest";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import type { AxeFinding } from "../../support/browser/axe.ts";
 import { findClipped } from "../../support/browser/clipping.ts";
 import { isDeep, sample } from "../../support/depth.ts";

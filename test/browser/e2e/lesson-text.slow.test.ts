@@ -1,6 +1,6 @@
 /** A step whose text does not fit its column, and the way back to it after a restart. */
 import { expect, test } from "vitest";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { findHiddenInput } from "./open-question.ts";
 import { resetWindow } from "./suite-window-fixture.ts";
 import { eventually } from "./window-driver.ts";

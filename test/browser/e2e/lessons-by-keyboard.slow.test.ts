@@ -3,7 +3,7 @@
  * full run screen.
  */
 import { describe, expect, test } from "vitest";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { sample } from "../../support/depth.ts";
 import { Student } from "./student.ts";
 import { eventually } from "./window-driver.ts";

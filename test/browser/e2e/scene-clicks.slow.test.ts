@@ -1,6 +1,6 @@
 /** The student causes faults and answers questions by clicking the lessons' own drawings and charts. */
 import { expect, test, vi } from "vitest";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { Student } from "./student.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
 

@@ -2,7 +2,7 @@
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { courseJson } from "../../../src/application/course/course.ts";
+import { courseJson } from "../../../src/teaching/course/course.ts";
 import { recordPing } from "../../support/sessions/ping-session.ts";
 import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";

@@ -4,7 +4,7 @@
  */
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
-import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
+import type { Lesson, LessonBlock } from "../../../src/teaching/lesson/lesson.ts";
 import type { WindowDriver } from "./window-driver.ts";
 
 /** Needing more actions than this for one lesson means that the student is in a loop. */

@@ -1,6 +1,6 @@
 /** Locators and steps for the teacher's list of courses and assignments. */
 import type { Locator } from "playwright-core";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
 import type { WindowDriver } from "./window-driver.ts";
 
 export interface TeacherList {

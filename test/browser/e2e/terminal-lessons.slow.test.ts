@@ -1,7 +1,7 @@
 /** The lessons on the one computer, without "Show me": the student types every line and causes every fault. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { Student } from "./student.ts";
 import { TerminalDriver } from "./terminal-driver.ts";
 import { eventually } from "./window-driver.ts";

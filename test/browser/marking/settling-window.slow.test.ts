@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { unzipSync, zipSync } from "fflate/browser";
 import type { Locator } from "playwright-core";
 import { afterAll, expect, test } from "vitest";
-import { correctKey } from "../../../src/application/marking/key-correction.ts";
+import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
 import { findClipped } from "../../support/browser/clipping.ts";
 import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { renderSimilarityPage } from "../../../src/main/marking/similarity-page.ts";
+import { renderSimilarityPage } from "../../../src/main/teaching/marking/similarity-page.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { testLab } from "../../support/hosts/lab-window.ts";
 import { writeExercise } from "../../support/teaching/exercise.ts";

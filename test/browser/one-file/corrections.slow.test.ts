@@ -1,7 +1,7 @@
 /** A teacher corrects an assignment in the one-file page, while students are working on it. */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readKey } from "../../../src/application/assignment/assignment.ts";
+import { readKey } from "../../../src/teaching/assignment/assignment.ts";
 import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { mark, Pupil } from "../../support/teaching/corrections.ts";
 import { teacherList } from "../e2e/teacher-list.ts";

@@ -3,9 +3,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { makeCoursePage } from "../../../src/main/course/course-page.ts";
-import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
+import { makeCoursePage } from "../../../src/main/teaching/course/course-page.ts";
+import { listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { recogniseFile } from "../../../src/shared/text/file-kind.ts";
 import { decodeGif } from "../../support/exports/gif.ts";
 import { record, runCli } from "../../support/hosts/command-line.ts";

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { ProgressStore } from "../../../src/main/progress/progress-store.ts";
+import { ProgressStore } from "../../../src/main/teaching/progress/progress-store.ts";
 import { copySampleLibrary, samplePath } from "../../teaching/progress/fixtures.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";

@@ -1,12 +1,12 @@
 /** What the window can still offer when its connection to a real lab service ends. */
 
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { type ProgramBlock, programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
 import type { EditorController } from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
 import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
 import { listUnsavedWrites, unsavedWriters } from "../../../src/renderer/state/unsaved-work.ts";
+import { type ProgramBlock, programBlocksOf } from "../../../src/teaching/lesson/exercise.ts";
+import type { BlockProgress } from "../../../src/teaching/lesson/progress/progress.ts";
 import { untilState } from "../../support/browser/store-state.ts";
 import { testLab } from "../../support/hosts/lab-window.ts";
 import { exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";

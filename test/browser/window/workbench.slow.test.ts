@@ -1,13 +1,13 @@
 /** The workbench's controller, connected to a real lab service. */
 import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import type { Level } from "../../../src/application/lesson/level.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import type { CodeSource } from "../../../src/renderer/features/workbench/state/code-source.ts";
 import { type FinishedTest, reportOf, shownLevelOf } from "../../../src/renderer/features/workbench/state/code-test.ts";
 import { WorkbenchController } from "../../../src/renderer/features/workbench/state/workbench-controller.ts";
 import { unattendedEventsMax } from "../../../src/renderer/features/workbench/state/workbench-run.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
+import type { Level } from "../../../src/teaching/lesson/level.ts";
 import { MemoryCodeSource } from "../../support/browser/memory-code-source.ts";
 import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { greetingLab, greetingPrograms } from "../../support/programs/greeting-lab.ts";

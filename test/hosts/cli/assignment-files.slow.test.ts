@@ -1,7 +1,7 @@
 /** The files that `quorate assignment` writes, and those that it replaces. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
+import { openHandIn } from "../../../src/main/teaching/assignment/hand-in-file.ts";
 import { enterFolder, runCli } from "../../support/hosts/command-line.ts";
 import { pingLesson } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

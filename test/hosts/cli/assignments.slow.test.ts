@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
-import { assignCases } from "../../../src/application/assignment/student.ts";
+import { type AssignmentKey, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { assignCases } from "../../../src/teaching/assignment/student.ts";
 import { parseCsv } from "../../support/exports/strict-csv.ts";
 import { type CliOutput, runCli } from "../../support/hosts/command-line.ts";
 import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";

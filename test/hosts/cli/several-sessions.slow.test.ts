@@ -4,9 +4,9 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { personField } from "../../../src/shared/session/session.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
+import { personField } from "../../../src/shared/session/session.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { withChangedEchoService } from "../../support/kernel/other-version.ts";
 import { recordPing } from "../../support/sessions/ping-session.ts";

@@ -1,9 +1,9 @@
 /** `quorate why` on session files, and the same answer in the summary and the report. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { lessonTitleFile } from "../../../src/shared/session/session.ts";
 import { escapeXml } from "../../../src/drawing/svg.ts";
 import { explainSession } from "../../../src/main/batch/why/explain-session.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { lessonTitleFile } from "../../../src/shared/session/session.ts";
 import { withSession } from "../../support/exports/export-helpers.ts";
 import { parseLastJson, record, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exportFormats } from "../../../src/shared/session/export-formats.ts";
 import { messagePort } from "../../../src/main/export/formats/pcapng.ts";
+import { exportFormats } from "../../../src/shared/session/export-formats.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 
 const page = readFileSync(join(rootDirectory, "docs/reference/exports.md"), "utf8");

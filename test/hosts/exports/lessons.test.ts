@@ -8,10 +8,10 @@ import { DOMParser, type Document, type Element } from "@xmldom/xmldom";
 import { strFromU8, unzipSync } from "fflate";
 import { HtmlValidate } from "html-validate";
 import { afterAll, describe, expect, test } from "vitest";
-import type { LessonFormat } from "../../../src/application/lesson/lesson-formats.ts";
-import { type ParsedLesson, parseLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { exportLessons } from "../../../src/main/teaching/lesson-export/export-lessons.ts";
+import type { LessonFormat } from "../../../src/teaching/lesson/lesson-formats.ts";
+import { type ParsedLesson, parseLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

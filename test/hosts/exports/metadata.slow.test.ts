@@ -3,17 +3,17 @@ import { DOMParser } from "@xmldom/xmldom";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import {
-	type ExportMetadata,
-	formatMetadataLine,
-	serialiseMetadataAscii,
-} from "../../../src/shared/session/export-metadata.ts";
-import {
 	type ExportFilter,
 	type ExportFormat,
 	type ExportSource,
 	exportFormats,
 } from "../../../src/main/export/export.ts";
 import { parseSearch, type SearchQuery } from "../../../src/shared/events/search-query.ts";
+import {
+	type ExportMetadata,
+	formatMetadataLine,
+	serialiseMetadataAscii,
+} from "../../../src/shared/session/export-metadata.ts";
 import { exportBytes, exportText, recordFaultySession, withSession } from "../../support/exports/export-helpers.ts";
 import { MemorySource } from "../../support/exports/memory-source.ts";
 import { parsePcapng } from "../../support/exports/pcapng-parser.ts";

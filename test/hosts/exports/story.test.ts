@@ -1,16 +1,12 @@
 /** The story of a failure in the exported cluster and in the report. */
 import { HtmlValidate } from "html-validate";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import {
-	type ExplainedFailure,
-	type Explanation,
-	noFaultFindings,
-} from "../../../src/shared/batch/explanation.ts";
-import { lessonTitleFile } from "../../../src/shared/session/session.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { withStories } from "../../../src/main/batch/why/failure-stories.ts";
 import { findStory } from "../../../src/main/cli/sessions/export-story.ts";
 import { openSession, type Session } from "../../../src/main/session-store/reader.ts";
+import { type ExplainedFailure, type Explanation, noFaultFindings } from "../../../src/shared/batch/explanation.ts";
+import { lessonTitleFile } from "../../../src/shared/session/session.ts";
 import { reasonText, type Story } from "../../../src/shared/story/story.ts";
 import { descendants, parseMarkup, textOf } from "../../simulator/pictures/markup.ts";
 import { exportText, withSession } from "../../support/exports/export-helpers.ts";

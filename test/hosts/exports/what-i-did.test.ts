@@ -1,12 +1,12 @@
 /** The report says what the student did, and what it did to the cluster. */
 import { afterAll, expect, test } from "vitest";
-import { type ExplainedFailure, noFaultFindings } from "../../../src/shared/batch/explanation.ts";
 import { fixOf } from "../../../src/engine/why/fix.ts";
 import { labChanges } from "../../../src/engine/why/lab-changes.ts";
 import { suspectsOf } from "../../../src/engine/why/saved-run.ts";
 import { causeText } from "../../../src/main/export/report/report-cause.ts";
 import { settingsSentences } from "../../../src/main/export/report/report-settings.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { type ExplainedFailure, noFaultFindings } from "../../../src/shared/batch/explanation.ts";
 import { askLine } from "../../../src/shared/command/command-grammar.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { noPythonMark } from "../../../src/shared/shell/no-python-mark.ts";

@@ -1,7 +1,6 @@
 /** Program messages share one name. Every query, export and check presents them by their type instead. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type PagedEvent, readEventPage } from "../../../src/contract/event-page.ts";
-import { exportFormats } from "../../../src/shared/session/export-formats.ts";
 import {
 	LogReader,
 	type QueryName,
@@ -13,6 +12,7 @@ import { LiveState } from "../../../src/main/simulation/live-state.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";
 import { parseSearch, type SearchQuery } from "../../../src/shared/events/search-query.ts";
 import { eventText } from "../../../src/shared/projection/event-text.ts";
+import { exportFormats } from "../../../src/shared/session/export-formats.ts";
 import { exportBytes, exportEvents, exportText, withSession } from "../../support/exports/export-helpers.ts";
 import { frontPlan } from "../../support/kernel/plans.ts";
 import {

@@ -1,7 +1,7 @@
 /** Lines with a duration or a repetition in hand-ins and in the warnings about a lab. */
 
 import { afterAll, expect, test } from "vitest";
-import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
+import { workerTasks } from "../../../src/main/teaching/assignment/worker-tasks.ts";
 import { lateCommandWarnings } from "../../../src/shared/lab/compile.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { createHandIn, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";

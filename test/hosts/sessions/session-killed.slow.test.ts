@@ -4,10 +4,10 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { RecordedCommand } from "../../../src/shared/session/session.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";
+import type { RecordedCommand } from "../../../src/shared/session/session.ts";
 import { DirectRecorder } from "../../support/sessions/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../support/sessions/synthetic-run.ts";
 

@@ -4,13 +4,13 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Level } from "../../../src/application/lesson/level.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { readLabFile } from "../../../src/main/catalog/lab-catalog.ts";
-import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";
+import { readExercise } from "../../../src/main/teaching/lesson-catalog/lesson-exercise.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
+import type { Level } from "../../../src/teaching/lesson/level.ts";
 import type { ExercisePrograms, ProgramText } from "./exercise-programs.ts";
 import { atMostOncePrograms } from "./programs/at-most-once.ts";
 import { broadcastPrograms } from "./programs/broadcast.ts";

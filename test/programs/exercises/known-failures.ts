@@ -4,8 +4,6 @@
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
@@ -15,6 +13,8 @@ import { nothingTried } from "../../../src/engine/search/search-tally.ts";
 import { failedVerdicts, trialRun } from "../../../src/engine/search/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";

@@ -4,14 +4,14 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
-import { type Level, levelSpec } from "../../../src/application/lesson/level.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import { prepareSearch, type SearchSetup } from "../../../src/engine/search/search-setup.ts";
 import { runSeed } from "../../../src/engine/search/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
+import { type Level, levelSpec } from "../../../src/teaching/lesson/level.ts";
 import { sample, seedCount } from "../../support/depth.ts";
 import {
 	type ExerciseName,

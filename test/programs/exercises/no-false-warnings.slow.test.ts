@@ -3,13 +3,13 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
-import { findWarnings } from "../../../src/application/program-check/warnings.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { labTemplates } from "../../../src/lab-editor/palette/templates.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceNamesOf } from "../../../src/shared/projection/program-nodes.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
+import { findWarnings } from "../../../src/teaching/program-check/warnings.ts";
 import { programApi as api } from "../../support/programs/program-warnings.ts";
 import {
 	type ExerciseName,

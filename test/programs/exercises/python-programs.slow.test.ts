@@ -5,8 +5,8 @@
 
 import { describe, expect, test } from "vitest";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
-import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { readExercise } from "../../../src/main/teaching/lesson-catalog/lesson-exercise.ts";
 import { isDeep, seedCount } from "../../support/depth.ts";
 import { exerciseLab, exerciseNames, levelsOf, programsOf, solutionOf, sourceOf, starterOf } from "./exercise-cases.ts";
 import { readKnownFailures, replayFailure, toKnownFailure } from "./known-failures.ts";

@@ -1,20 +1,20 @@
 /** The stages of the Raft project, and its reports and drawing, compared with the run's messages and crashes. */
 import { describe, expect, test } from "vitest";
-import { labSearchSpec, testSpec } from "../../../src/shared/batch/test-spec.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import { compile } from "../../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { runSeed } from "../../../src/engine/search/seed-search.ts";
-import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
+import { readExercise } from "../../../src/main/teaching/lesson-catalog/lesson-exercise.ts";
 import { captions } from "../../../src/os/program/captions.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { listFaultRows } from "../../../src/renderer/features/run/status/fault-rows.ts";
 import { assessSituation } from "../../../src/renderer/features/run/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/run/status/status-sentence.ts";
+import { labSearchSpec, testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";

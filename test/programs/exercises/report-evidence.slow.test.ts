@@ -1,6 +1,5 @@
 /** The evidence of a failed test: a run with only the needed faults, and what programs read after a restart. */
 import { expect, test } from "vitest";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { AppliedFaults } from "../../../src/engine/faults/applied-faults.ts";
 import { compile, type LabText } from "../../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
@@ -11,6 +10,7 @@ import { probeFailure, toTestOutcome } from "../../../src/main/maelstrom/test-ru
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { findRestarts } from "../../../src/main/run/waits/find-restarts.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { sample } from "../../support/depth.ts";

@@ -2,11 +2,11 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import type { TestVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { readLabFile } from "../../../src/main/catalog/lab-catalog.ts";
-import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { readExercise } from "../../../src/main/teaching/lesson-catalog/lesson-exercise.ts";
+import type { TestVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const page = readFileSync(new URL("../../../docs/reference/exercises.md", import.meta.url), "utf8").replaceAll(

@@ -4,8 +4,6 @@
  */
 
 import { expect, onTestFinished, test, vi } from "vitest";
-import { labSearchSpec, testSpec } from "../../../src/shared/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { sandboxEngine } from "../../../src/core/sandbox/sandbox-engine.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
@@ -14,6 +12,8 @@ import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../../src/main/batch/search.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { labSearchSpec, testSpec } from "../../../src/shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { scriptSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
 import type { SearchSpec } from "../../../src/shared/search/search-spec.ts";

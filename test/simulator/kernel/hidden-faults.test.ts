@@ -3,7 +3,6 @@
  * replayed.
  */
 import { afterAll, expect, test } from "vitest";
-import { parseSelectionCondition } from "../../../src/application/lesson/progress/selection.ts";
 import { ValueFold } from "../../../src/core/checks/value-fold.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -12,6 +11,7 @@ import { buildThumbnail } from "../../../src/main/log-queries/thumbnails.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { parseValueExpression } from "../../../src/shared/check/value-expression.ts";
+import { parseSelectionCondition } from "../../../src/teaching/lesson/progress/selection.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -2,7 +2,6 @@
  * Roles, durations, repetitions and triggers on the real kernel. determinism.test.ts covers windows, steps and replays.
  */
 import { describe, expect, test } from "vitest";
-import type { RecordedCommand } from "../../../src/shared/session/session.ts";
 import { ClockHistory } from "../../../src/core/clock-history.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -16,6 +15,7 @@ import { registry } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { leaderRoleByFact } from "../../../src/shared/plan/leader-facts.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import type { RecordedCommand } from "../../../src/shared/session/session.ts";
 import { formatDurationUs } from "../../../src/shared/units.ts";
 import { EventList } from "../../support/kernel/event-list.ts";
 import { tinyPlan } from "../../support/kernel/tiny-plan.ts";

@@ -1,8 +1,8 @@
 /** A lab's `card` section: where its values and its suggestion apply, and all that it leaves alone. */
 import { expect, test } from "vitest";
+import { recoverOverrides } from "../../../src/engine/run/recover-overrides.ts";
 import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
 import type { LabEdit } from "../../../src/lab-editor/model.ts";
-import { recoverOverrides } from "../../../src/engine/run/recover-overrides.ts";
 import { completePlan } from "../../../src/main/run/complete-plan.ts";
 import { runArguments } from "../../../src/main/run/run-arguments.ts";
 import { serviceProfiles, serviceTables } from "../../../src/os/registry.ts";

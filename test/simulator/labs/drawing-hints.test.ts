@@ -2,12 +2,12 @@
 
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { applyEdit } from "../../../src/lab-editor/edits/apply-edit.ts";
 import type { LabEdit } from "../../../src/lab-editor/model.ts";
-import { outlineLab } from "../../../src/drawing/lab-outline.ts";
-import { embedLabs } from "../../../src/main/assignment/new-assignment.ts";
 import { identifyBatch } from "../../../src/main/batch/identity.ts";
 import { completePlan } from "../../../src/main/run/complete-plan.ts";
+import { embedLabs } from "../../../src/main/teaching/assignment/new-assignment.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";

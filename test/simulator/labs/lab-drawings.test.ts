@@ -2,8 +2,6 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Outline } from "../../../src/lab-editor/model.ts";
-import { readOutline } from "../../../src/lab-editor/outline.ts";
 import { type Box, boundingBox, boxAround, overlapArea, type Size } from "../../../src/drawing/geometry/boxes.ts";
 import { distance, interpolate, type Point, pointAlong } from "../../../src/drawing/geometry/points.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
@@ -16,6 +14,8 @@ import { namedNodesMax } from "../../../src/drawing/topology/topology-model.ts";
 import { describeStartingScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { layOutForExport } from "../../../src/drawing/topology/topology-svg.ts";
 import { findUnusedNodes } from "../../../src/drawing/topology/unused-nodes.ts";
+import type { Outline } from "../../../src/lab-editor/model.ts";
+import { readOutline } from "../../../src/lab-editor/outline.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { buildScene } from "../../../src/renderer/features/lab-editor/plan-scene.ts";
 import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";

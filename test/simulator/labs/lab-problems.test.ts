@@ -5,8 +5,8 @@
 
 import { describe, expect, test } from "vitest";
 import { compileLabText } from "../../../src/engine/run/recover-overrides.ts";
-import { prepareLessonLab } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { prepareLab } from "../../../src/main/run/options.ts";
+import { prepareLessonLab } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { type CompiledLab, compileLab } from "../../../src/shared/lab/compile.ts";
 import { type LabProblem, LabProblemsError } from "../../../src/shared/lab/problems.ts";

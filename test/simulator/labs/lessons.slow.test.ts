@@ -5,8 +5,8 @@
 
 import { expect, test } from "vitest";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, lessonIds, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, lessonIds, readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { firstSeeds, sample } from "../../support/depth.ts";
 import { lessonsWithEveryBlock, longLessons } from "../../support/teaching/lesson-ids.ts";
 

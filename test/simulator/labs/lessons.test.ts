@@ -5,12 +5,12 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import type { LessonStep } from "../../../src/application/lesson/lesson.ts";
-import { containerSchemas, headSchema, leafSchemas } from "../../../src/application/lesson/parsing/directives.ts";
-import { parseLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { LessonStep } from "../../../src/teaching/lesson/lesson.ts";
+import { containerSchemas, headSchema, leafSchemas } from "../../../src/teaching/lesson/parsing/directives.ts";
+import { parseLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 import { labIds, outageLabIds } from "../../support/runs/lab-run.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { filledLesson } from "../../support/teaching/filled-lessons.ts";

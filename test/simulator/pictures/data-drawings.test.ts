@@ -1,8 +1,6 @@
 /** Compares the lesson drawings and captions of services with the check language, in real runs. */
 
 import { describe, expect, test } from "vitest";
-import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/progress/selection.ts";
-import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { readCaptions } from "../../../src/drawing/run-captions.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
@@ -20,6 +18,8 @@ import { LatestFacts, latestFactsMax } from "../../../src/shared/projection/late
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import type { CaptionSource } from "../../../src/shared/view/view.ts";
+import { matchesEvent, parseSelectionCondition } from "../../../src/teaching/lesson/progress/selection.ts";
+import type { RunPoint } from "../../../src/teaching/lesson/progress/simulation.ts";
 import { labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 
 interface Scenario {

@@ -1,7 +1,6 @@
 /** The status sentence and the causes, for short runs of real labs and given answers of `quorate why`. */
 
 import { expect, test, vi } from "vitest";
-import type { Step } from "../../../src/shared/batch/explanation.ts";
 import type { FailureCauses } from "../../../src/contract/cause-calls.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
@@ -10,6 +9,7 @@ import { activeFaultsOf } from "../../../src/renderer/features/run/status/fault-
 import { listFaultRows } from "../../../src/renderer/features/run/status/fault-rows.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/run/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/run/status/status-sentence.ts";
+import type { Step } from "../../../src/shared/batch/explanation.ts";
 import { parseHiddenFault } from "../../../src/shared/command/hidden-fault.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { unknownHealth } from "../../../src/shared/health/health.ts";

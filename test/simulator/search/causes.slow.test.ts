@@ -1,8 +1,6 @@
 /** The faults that a search lists are checked with ordinary runs, which know nothing of the search. */
 
 import { expect, test } from "vitest";
-import { causeLines, causeNotes } from "../../../src/shared/batch/cause-text.ts";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { labOverridesOf, prepareSearch } from "../../../src/engine/search/search-setup.ts";
@@ -11,6 +9,8 @@ import { failureOverrides } from "../../../src/main/batch/search-session.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { searchReportLines } from "../../../src/main/cli/batch/search-report.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { causeLines, causeNotes } from "../../../src/shared/batch/cause-text.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { decode } from "../../../src/shared/codec.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { bodyOf, kindId, readUs, recordAtWord } from "../../../src/shared/events/event-record.ts";

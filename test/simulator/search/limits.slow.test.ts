@@ -1,7 +1,6 @@
 /** A search keeps to its limits when it draws, shrinks and rounds, and a test draws what the first release drew. */
 
 import { expect, test } from "vitest";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { type Fault, parseFault, toWrittenFault } from "../../../src/engine/faults/fault.ts";
 import { timeLimitsOf } from "../../../src/engine/faults/limits.ts";
@@ -14,6 +13,7 @@ import { findFailure } from "../../../src/main/batch/search.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { type FaultKind, faultKinds, scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";
 import { type SearchSpec, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { tryParseDurationUs } from "../../../src/shared/units.ts";

@@ -1,13 +1,13 @@
 /** The pauses that a search tries in place of many message faults. */
 
 import { expect, test } from "vitest";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { parseFault } from "../../../src/engine/faults/fault.ts";
 import { simplerLists } from "../../../src/engine/search/search-cause.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { scheduledFaultLine, type WrittenFault } from "../../../src/shared/search/fault-kinds.ts";
 import { type SearchSpec, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 

@@ -1,13 +1,13 @@
 /** A report tells the commands of `--at` from those of the lab or level. */
 
 import { expect, test } from "vitest";
-import { causeLines, failureHeadline } from "../../../src/shared/batch/cause-text.ts";
-import { levelSpec } from "../../../src/application/lesson/level.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { causeLines, failureHeadline } from "../../../src/shared/batch/cause-text.ts";
 import { type SearchSpec, searchResult, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
+import { levelSpec } from "../../../src/teaching/lesson/level.ts";
 import { inlinePool } from "./search-lab.ts";
 
 /** Fails at any restart of the server. The scenario has one. */

@@ -1,7 +1,7 @@
 /** Each kind of answer of `quorate why`, on a run whose cause is known. */
 import { describe, expect, test } from "vitest";
-import { answerOf } from "../../../src/shared/batch/explanation.ts";
 import { explanationHeading } from "../../../src/engine/why/explanation-text.ts";
+import { answerOf } from "../../../src/shared/batch/explanation.ts";
 import { sample } from "../../support/depth.ts";
 import { labText } from "../../support/runs/lab-run.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";

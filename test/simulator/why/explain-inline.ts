@@ -1,7 +1,6 @@
 /** Explains a run on the test's own thread, without a session file. */
 
 import { readFileSync } from "node:fs";
-import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/shared/batch/explanation.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
@@ -12,6 +11,7 @@ import { type ObservedRun, observedRun, type RunInput } from "../../../src/engin
 import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
+import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../src/shared/batch/explanation.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";

@@ -1,7 +1,7 @@
 /** What happens between a fault and its failure, and the settings that cure it. */
 import { expect, test } from "vitest";
-import type { ExplainedFailure, Step } from "../../../src/shared/batch/explanation.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
+import type { ExplainedFailure, Step } from "../../../src/shared/batch/explanation.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { storyLines, ToldRun } from "../../support/runs/told-run.ts";

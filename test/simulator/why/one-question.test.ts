@@ -1,8 +1,8 @@
 /** With several faults, each answer is about one witness, which its story draws. */
 import { expect, test } from "vitest";
-import type { ExplainedFailure } from "../../../src/shared/batch/explanation.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
 import { questionOf } from "../../../src/engine/why/failure-story.ts";
+import type { ExplainedFailure } from "../../../src/shared/batch/explanation.ts";
 import { labText } from "../../support/runs/lab-run.ts";
 import { storyLines } from "../../support/runs/told-run.ts";
 import { briefly, explainSaved, saveRun, toldRunOf, withStories } from "./explain-inline.ts";

@@ -1,7 +1,7 @@
 /** Runs with two or three overlapping faults, as a student gives them. */
 import * as fc from "fast-check";
-import type { ExplainedFailure } from "../../../src/shared/batch/explanation.ts";
 import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
+import type { ExplainedFailure } from "../../../src/shared/batch/explanation.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
 import { labIds, labPlan, labText, reducedParameters } from "../../support/runs/lab-run.ts";

@@ -1,6 +1,5 @@
 /** The longer timeouts and other choices that `quorate why` tries for the services on a failure's path. */
 import { describe, expect, test } from "vitest";
-import type { Explanation } from "../../../src/shared/batch/explanation.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import { configWithDefaults, instancesOf } from "../../../src/engine/services/unsafe-settings.ts";
 import { Explainer } from "../../../src/engine/why/explainer.ts";
@@ -12,6 +11,7 @@ import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import { reportPartialViews } from "../../../src/main/batch/why/shown-failures.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import type { Explanation } from "../../../src/shared/batch/explanation.ts";
 import type { Setting } from "../../../src/shared/lab/settings.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { tryParseDurationUs } from "../../../src/shared/units.ts";

@@ -1,9 +1,9 @@
 /** Checks the answers of `quorate why` with plain runs of the lab's text, which share none of its code. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { ExplainedFailure, ExplainedFault } from "../../../src/shared/batch/explanation.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { registry } from "../../../src/os/registry.ts";
+import type { ExplainedFailure, ExplainedFault } from "../../../src/shared/batch/explanation.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { seedCount } from "../../support/depth.ts";

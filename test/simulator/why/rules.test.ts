@@ -1,11 +1,11 @@
 /** Triggers and `leader of` stay rules in the experiments of `quorate why`. */
 import { describe, expect, test } from "vitest";
-import type { ExplainedFault } from "../../../src/shared/batch/explanation.ts";
 import { omitFault } from "../../../src/engine/faults/omitted-faults.ts";
 import type { ObservedRun } from "../../../src/engine/why/observed-run.ts";
 import { toCausesView } from "../../../src/main/batch/why/shown-failures.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { listFaultSections } from "../../../src/renderer/features/run/panels/overview/fault-sections.ts";
+import type { ExplainedFault } from "../../../src/shared/batch/explanation.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 const watchdog = incident("watchdog");

@@ -1,7 +1,6 @@
 /** A run that is recorded step by step, with the timelines that the window and an export get from it. */
 import { onTestFinished } from "vitest";
 import { timelineReply } from "../../../src/contract/timeline-views.ts";
-import type { SessionDetail } from "../../../src/shared/session/session.ts";
 import type { StateTimelineData, TimeSpan } from "../../../src/drawing/state-timeline/timeline-data.ts";
 import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
 import type { LogLocation } from "../../../src/main/session-store/log-location.ts";
@@ -10,6 +9,7 @@ import { readStateTimeline } from "../../../src/main/timeline/read-state-timelin
 import type { TimelineChoice } from "../../../src/main/timeline/timeline-frame.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import type { SessionDetail } from "../../../src/shared/session/session.ts";
 import { ProgramRecording } from "../programs/program-session.ts";
 import { TempFolder } from "../temp-folder.ts";
 

@@ -1,15 +1,10 @@
 /** An in-memory export source that replaces a session file in tests. */
 
-import type {
-	RecordedCommand,
-	SessionBranch,
-	SessionHead,
-	SessionNote,
-} from "../../../src/shared/session/session.ts";
 import type { EventLog } from "../../../src/core/event-log.ts";
 import type { ExportSource } from "../../../src/main/export/export.ts";
 import type { EventQuery, StoredEvent } from "../../../src/main/session-store/reader.ts";
 import { readUs, recordAtWord, recordLengthWord } from "../../../src/shared/events/event-record.ts";
+import type { RecordedCommand, SessionBranch, SessionHead, SessionNote } from "../../../src/shared/session/session.ts";
 import { syntheticLog, syntheticPlan, syntheticSession } from "../sessions/synthetic-run.ts";
 
 export class MemorySource implements ExportSource {

@@ -2,9 +2,10 @@
  * Seeded labs, built with the editor's own edits from its templates and its palette, with random settings and faults.
  * Consecutive seeds start from each template and each item of the palette in turn.
  */
+
+import { Choices } from "../../../src/engine/faults/choices.ts";
 import type { PaletteItem } from "../../../src/lab-editor/palette/palette-entries.ts";
 import { type LabTemplate, labTemplates } from "../../../src/lab-editor/palette/templates.ts";
-import { Choices } from "../../../src/engine/faults/choices.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { LabBuilder } from "./lab-builder.ts";

@@ -1,7 +1,8 @@
 /** Adds the items of the editor's palette to a lab, and links them as a user would. */
+
+import type { Choices } from "../../../src/engine/faults/choices.ts";
 import type { LabEdit, OutlineVertex, PartKind } from "../../../src/lab-editor/model.ts";
 import { type PaletteItem, paletteEntries } from "../../../src/lab-editor/palette/palette-entries.ts";
-import type { Choices } from "../../../src/engine/faults/choices.ts";
 import { catalogue } from "../../teaching/lab-editor/editing.ts";
 import type { LabBuilder } from "./lab-builder.ts";
 

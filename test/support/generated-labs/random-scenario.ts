@@ -1,10 +1,7 @@
 /** Random faults from those that the editor offers for a scenario. */
-import {
-	type FaultOffer,
-	faultOffers,
-	flattenOffers,
-} from "../../../src/lab-editor/scenario/fault-offers.ts";
+
 import type { Choices } from "../../../src/engine/faults/choices.ts";
+import { type FaultOffer, faultOffers, flattenOffers } from "../../../src/lab-editor/scenario/fault-offers.ts";
 import { descriptors } from "../../../src/shared/command/command.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";

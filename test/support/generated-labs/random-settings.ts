@@ -1,6 +1,7 @@
 /** Random values for the fields of the editor's forms. Numbers stay near their defaults, so that most labs still work. */
-import type { LabEdit, Outline } from "../../../src/lab-editor/model.ts";
+
 import type { Choices } from "../../../src/engine/faults/choices.ts";
+import type { LabEdit, Outline } from "../../../src/lab-editor/model.ts";
 import type { PlainValue } from "../../../src/shared/codec.ts";
 import type { Setting } from "../../../src/shared/lab/settings.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";

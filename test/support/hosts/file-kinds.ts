@@ -2,9 +2,9 @@
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate/browser";
-import { scormPackage } from "../../../src/main/course/scorm-package.ts";
 import { renderPage } from "../../../src/main/files/page-html.ts";
-import { ProgressStore } from "../../../src/main/progress/progress-store.ts";
+import { scormPackage } from "../../../src/main/teaching/course/scorm-package.ts";
+import { ProgressStore } from "../../../src/main/teaching/progress/progress-store.ts";
 import type { FileKind } from "../../../src/shared/text/file-kind.ts";
 
 export const readFixture = (path: string): Buffer => readFileSync(join(import.meta.dirname, "../../fixtures", path));

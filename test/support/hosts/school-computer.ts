@@ -1,10 +1,10 @@
 /** A computer whose library is on a school's drive, which can be disconnected. */
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
 import type { Computer } from "../../../src/main/catalog/library-place.ts";
 import { type OpenLibrary, openLibrary } from "../../../src/main/library-merge/open-library.ts";
-import { ProgressStore } from "../../../src/main/progress/progress-store.ts";
+import { ProgressStore } from "../../../src/main/teaching/progress/progress-store.ts";
+import type { LessonAction } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { TempFolder } from "../temp-folder.ts";
 
 export class SchoolComputer {

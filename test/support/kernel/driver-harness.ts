@@ -1,6 +1,5 @@
 /** Test harness for `RunDriver`: a fake wall clock, an in-memory recorder, and a log of the driver's messages. */
 
-import type { RecordedCommand as StoredCommand } from "../../../src/shared/session/session.ts";
 import type { Executor } from "../../../src/core/executor.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
@@ -11,6 +10,7 @@ import type { RecordingEnd, RecordingTarget, SessionRecorder } from "../../../sr
 import type { FromCluster, RunOutcome, RunTask, ToCluster } from "../../../src/main/simulation/cluster-protocol.ts";
 import { RunDriver } from "../../../src/main/simulation/run-driver.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
+import type { RecordedCommand as StoredCommand } from "../../../src/shared/session/session.ts";
 import { registryOf, service, tinyPlan } from "./tiny-plan.ts";
 
 const echo = service("echo", ["say"], (ctx: NodeContext) => ({

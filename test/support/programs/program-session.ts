@@ -3,7 +3,6 @@
  * keeps tests fast.
  */
 
-import type { SessionDetail } from "../../../src/shared/session/session.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -19,6 +18,7 @@ import {
 	programMessageName,
 	toProgramMessage,
 } from "../../../src/shared/program/message.ts";
+import type { SessionDetail } from "../../../src/shared/session/session.ts";
 import { registryOf, service, type TinyPlan, tinyPlan } from "../kernel/tiny-plan.ts";
 import { DirectRecorder } from "../sessions/direct-recorder.ts";
 

@@ -1,10 +1,10 @@
 /** The account of a run as text. */
 
-import type { RecordedCheckResult } from "../../../src/shared/session/session.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import type { RecordedCheckResult } from "../../../src/shared/session/session.ts";
 import { runPlan } from "./lab-run.ts";
 
 /** The sentence of each turning point. */

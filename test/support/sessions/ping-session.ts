@@ -1,12 +1,12 @@
 /** Records short sessions, by default of the `ping` lab, optionally with a falsified header or check result. */
 
-import type { RecordedCheckResult, SessionDetail, SessionHeader } from "../../../src/shared/session/session.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
 import { newSession, prepareLab } from "../../../src/main/run/options.ts";
 import { CommandRecorder } from "../../../src/main/simulation/command-recorder.ts";
 import { registry } from "../../../src/os/registry.ts";
+import type { RecordedCheckResult, SessionDetail, SessionHeader } from "../../../src/shared/session/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 
 export interface PingSessionOptions {

@@ -1,11 +1,11 @@
 /** Records synthetic runs into sessions, and keeps a copy of every event for comparison. */
 import { expect } from "vitest";
-import type { RecordedCommand, SessionDetail } from "../../../src/shared/session/session.ts";
 import type { EventLog } from "../../../src/core/event-log.ts";
 import { type EventQuery, openSession, type Session } from "../../../src/main/session-store/reader.ts";
 import type { SessionRecorder } from "../../../src/main/session-store/recording.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { readUs, recordAtWord, recordLengthWord } from "../../../src/shared/events/event-record.ts";
+import type { RecordedCommand, SessionDetail } from "../../../src/shared/session/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "./synthetic-run.ts";
 

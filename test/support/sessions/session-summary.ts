@@ -3,9 +3,9 @@
  * format version.
  */
 import { createHash } from "node:crypto";
-import { personField } from "../../../src/shared/session/session.ts";
 import { openSession, type Session } from "../../../src/main/session-store/reader.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";
+import { personField } from "../../../src/shared/session/session.ts";
 
 function hashEvents(session: Session, branch: number): { readonly stored: number; readonly hash: string } {
 	const hash = createHash("sha256");

@@ -3,7 +3,6 @@
  * `EventLog`, but runs no kernel or network model.
  */
 
-import type { RecordedCommand, SessionDetail } from "../../../src/shared/session/session.ts";
 import { digestHeader, EventLog } from "../../../src/core/event-log.ts";
 import { Philox } from "../../../src/core/random.ts";
 import type { NewSession } from "../../../src/main/session-store/recording.ts";
@@ -13,6 +12,7 @@ import { canonicalJson } from "../../../src/shared/encoding/canonical-json.ts";
 import { layoutOf, offsetOf, RecordBuffer, writeUs } from "../../../src/shared/events/event-record.ts";
 import { type EventFields, type EventKind, eventSchemaVersion } from "../../../src/shared/events/event-schema.ts";
 import type { LinkModel, Plan } from "../../../src/shared/plan/plan.ts";
+import type { RecordedCommand, SessionDetail } from "../../../src/shared/session/session.ts";
 
 const physics: LinkModel = {
 	floorUs: 500,

@@ -2,18 +2,18 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { type HandInHeader, handInFileName } from "../../../src/application/assignment/hand-in.ts";
-import { assignCases, type Student } from "../../../src/application/assignment/student.ts";
-import { stableHash } from "../../../src/application/lesson/shuffle.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
-import { makeAssignment, type SeedTester } from "../../../src/main/assignment/new-assignment.ts";
-import { saveHandIn } from "../../../src/main/assignment/save-hand-in.ts";
-import { applyAnswerSheet } from "../../../src/main/assignment/work-through.ts";
-import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { AnswerSheet } from "../../../src/main/teaching/assignment/answer-sheet.ts";
+import { makeAssignment, type SeedTester } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { saveHandIn } from "../../../src/main/teaching/assignment/save-hand-in.ts";
+import { applyAnswerSheet } from "../../../src/main/teaching/assignment/work-through.ts";
+import { workerTasks } from "../../../src/main/teaching/assignment/worker-tasks.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { type HandInHeader, handInFileName } from "../../../src/teaching/assignment/hand-in.ts";
+import { assignCases, type Student } from "../../../src/teaching/assignment/student.ts";
+import { stableHash } from "../../../src/teaching/lesson/shuffle.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 

@@ -1,6 +1,7 @@
 /** Reads each built-in lesson once for all test files of a process, because validating it compiles its labs. */
-import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { ParsedLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 
 const lessonCache = new Map<string, ParsedLesson>();
 

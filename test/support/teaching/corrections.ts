@@ -1,20 +1,20 @@
 /** Corrects an assignment, and plays a student who works on several of its editions. */
 import { join } from "node:path";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { type CorrectionChoices, noChoices } from "../../../src/application/assignment/correction/correction.ts";
-import { handInEditionOf } from "../../../src/application/assignment/hand-in.ts";
-import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
-import { findQuestion } from "../../../src/application/assignment/questions.ts";
-import { type AssignedCase, assignCases } from "../../../src/application/assignment/student.ts";
-import { optionTexts, stampActions } from "../../../src/application/lesson/editions/layout.ts";
-import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { type PlannedCorrection, planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
-import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import { saveHandIn } from "../../../src/main/assignment/save-hand-in.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { type PlannedCorrection, planCorrection } from "../../../src/main/teaching/assignment/correct-assignment.ts";
+import { markHandIn } from "../../../src/main/teaching/assignment/mark-hand-in.ts";
+import { saveHandIn } from "../../../src/main/teaching/assignment/save-hand-in.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { type CorrectionChoices, noChoices } from "../../../src/teaching/assignment/correction/correction.ts";
+import { handInEditionOf } from "../../../src/teaching/assignment/hand-in.ts";
+import type { MarkedHandIn } from "../../../src/teaching/assignment/marked-hand-in.ts";
+import { findQuestion } from "../../../src/teaching/assignment/questions.ts";
+import { type AssignedCase, assignCases } from "../../../src/teaching/assignment/student.ts";
+import { optionTexts, stampActions } from "../../../src/teaching/lesson/editions/layout.ts";
+import type { LessonAction } from "../../../src/teaching/lesson/progress/action-log.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 

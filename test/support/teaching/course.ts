@@ -1,9 +1,9 @@
 /** A teacher's library with lessons and labs, from which tests make course files. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Course, CourseItem } from "../../../src/application/course/course.ts";
-import { CourseMaterial } from "../../../src/main/course/make-course.ts";
-import { PlanFolder } from "../../../src/main/course/plan-folder.ts";
+import { CourseMaterial } from "../../../src/main/teaching/course/make-course.ts";
+import { PlanFolder } from "../../../src/main/teaching/course/plan-folder.ts";
+import type { Course, CourseItem } from "../../../src/teaching/course/course.ts";
 
 export const courseFixture = join(import.meta.dirname, "../../fixtures/courses/format-1.course.json");
 

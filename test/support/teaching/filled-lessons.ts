@@ -8,8 +8,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory, sourceFingerprint } from "../../../scripts/build-state.mjs";
 import { replaceFileSync } from "../../../src/main/files/atomic-file.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { type FilledLesson, fillLesson } from "../../../src/main/lesson-export/filled-lesson.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { type FilledLesson, fillLesson } from "../../../src/main/teaching/lesson-export/filled-lesson.ts";
 import { readTree } from "../../architecture/files.ts";
 import { readCachedLesson } from "./cached-lessons.ts";
 

@@ -3,8 +3,6 @@
  * valid seal.
  */
 import { renameSync } from "node:fs";
-import { handInField } from "../../../src/application/assignment/hand-in.ts";
-import type { RecordedCommand, SessionHeader } from "../../../src/shared/session/session.ts";
 import { blockEvents } from "../../../src/core/log-sink.ts";
 import { Database } from "../../../src/main/database/database.ts";
 import { packRecords } from "../../../src/main/session-store/compression.ts";
@@ -12,6 +10,8 @@ import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import type { JsonValue } from "../../../src/shared/encoding/canonical-json.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";
+import type { RecordedCommand, SessionHeader } from "../../../src/shared/session/session.ts";
+import { handInField } from "../../../src/teaching/assignment/hand-in.ts";
 
 /** Runs SQL on the file without updating its seal. */
 export function edit(path: string, sql: string): void {

@@ -1,5 +1,5 @@
 /** Separates the shipped lessons that form the path from the exercises and design tasks, which have other rules. */
-import { lessonIds } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { lessonIds } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 
 const isExerciseId = (id: string): boolean => /^(exercise|design)-/.test(id);
 

@@ -1,18 +1,18 @@
 /** One teacher's computer, with the window's folder for one assignment. Marks on this thread. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import type { Side } from "../../../src/application/assignment/replaced-values.ts";
-import { type Attempt, editMark, type Mark, type MarkFields } from "../../../src/application/marking/attempts.ts";
-import type { ClassResults } from "../../../src/application/marking/class-results.ts";
-import { readBackup } from "../../../src/application/marking/merge/backup.ts";
-import type { MergeReview } from "../../../src/application/marking/merge/merge-review.ts";
-import type { Change } from "../../../src/application/marking/overrides.ts";
-import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
-import type { PlannedMerge } from "../../../src/main/marking/backup-exchange.ts";
-import type { ClassMarking, MarkOptions } from "../../../src/main/marking/class-marking.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { workerTasks } from "../../../src/main/teaching/assignment/worker-tasks.ts";
+import type { PlannedMerge } from "../../../src/main/teaching/marking/backup-exchange.ts";
+import type { ClassMarking, MarkOptions } from "../../../src/main/teaching/marking/class-marking.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import type { Side } from "../../../src/teaching/assignment/replaced-values.ts";
+import { type Attempt, editMark, type Mark, type MarkFields } from "../../../src/teaching/marking/attempts.ts";
+import type { ClassResults } from "../../../src/teaching/marking/class-results.ts";
+import { readBackup } from "../../../src/teaching/marking/merge/backup.ts";
+import type { MergeReview } from "../../../src/teaching/marking/merge/merge-review.ts";
+import type { Change } from "../../../src/teaching/marking/overrides.ts";
 
 const markOptions: MarkOptions = {
 	pool: {

@@ -1,4 +1,4 @@
 /** Reads and parses a lesson file, with the library labs that it names. */
-import { parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { parseWithLabs, readLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 
 export const readLessonFile = (path: string) => parseWithLabs(readLessonText(path));

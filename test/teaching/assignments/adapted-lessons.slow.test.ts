@@ -1,8 +1,8 @@
 /** Assignments made from a teacher's copy of a built-in lesson. */
 import { expect, test } from "vitest";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import { listLessonWarnings, makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { parseWithLabs, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { listLessonWarnings, makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { parseWithLabs, readListedLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
 import { pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 
 const text = { ...readListedLessonText("quorum"), id: "copy" };

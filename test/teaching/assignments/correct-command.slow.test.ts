@@ -1,11 +1,11 @@
 /** `quorate assignment correct --lesson`, from the teacher's lesson to the marks of both editions. */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { type AssignmentKey, readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
-import type { QuestionMark } from "../../../src/application/assignment/points.ts";
-import { findQuestion } from "../../../src/application/assignment/questions.ts";
-import { optionTexts } from "../../../src/application/lesson/editions/layout.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import { type AssignmentKey, readAssignment, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import type { QuestionMark } from "../../../src/teaching/assignment/points.ts";
+import { findQuestion } from "../../../src/teaching/assignment/questions.ts";
+import { optionTexts } from "../../../src/teaching/lesson/editions/layout.ts";
 import { type CliOutput, enterFolder, runCli } from "../../support/hosts/command-line.ts";
 import { mark, Pupil } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -1,18 +1,18 @@
 /** Corrections of an assignment with runs: what they keep, what they refuse, and what they tell the teacher. */
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
-import { describeChanges } from "../../../src/application/assignment/correction/change-text.ts";
-import { noChoices } from "../../../src/application/assignment/correction/correction.ts";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import { latestEditionIn } from "../../../src/application/lesson/editions/layout.ts";
-import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
-import { correctKey } from "../../../src/application/marking/key-correction.ts";
-import { type PlannedCorrection, planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { type PlannedCorrection, planCorrection } from "../../../src/main/teaching/assignment/correct-assignment.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { readLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import { type AssignmentKey, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { describeChanges } from "../../../src/teaching/assignment/correction/change-text.ts";
+import { noChoices } from "../../../src/teaching/assignment/correction/correction.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
+import { latestEditionIn } from "../../../src/teaching/lesson/editions/layout.ts";
+import { programBlocksOf } from "../../../src/teaching/lesson/exercise.ts";
+import { deriveClassResults } from "../../../src/teaching/marking/class-results.ts";
+import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
 import {
 	createHandIn,
 	goodAnswers,

@@ -1,12 +1,12 @@
 /** A changed deadline makes no new edition, yet a student who opens an older file must keep it. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import { type Assignment, type AssignmentKey, readAssignment } from "../../../src/application/assignment/assignment.ts";
-import { mergeKeys } from "../../../src/application/marking/merge/merge-keys.ts";
-import { differenceId } from "../../../src/application/marking/merge/merge-review.ts";
 import { readStoredAssignment, storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
-import { correctKeyFile, readKeyFile, restorePreviousKey } from "../../../src/main/marking/key-file.ts";
-import { planCombinedLessons } from "../../../src/main/marking/merge-lessons.ts";
+import { correctKeyFile, readKeyFile, restorePreviousKey } from "../../../src/main/teaching/marking/key-file.ts";
+import { planCombinedLessons } from "../../../src/main/teaching/marking/merge-lessons.ts";
+import { type Assignment, type AssignmentKey, readAssignment } from "../../../src/teaching/assignment/assignment.ts";
+import { mergeKeys } from "../../../src/teaching/marking/merge/merge-keys.ts";
+import { differenceId } from "../../../src/teaching/marking/merge/merge-review.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { plan } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -2,18 +2,18 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
-import { programBlocksOf, starterCode } from "../../../src/application/lesson/exercise.ts";
-import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
-import { makeAssignment, questionsToAssign } from "../../../src/main/assignment/new-assignment.ts";
-import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
+import { openHandIn } from "../../../src/main/teaching/assignment/hand-in-file.ts";
+import { makeAssignment, questionsToAssign } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { workerTasks } from "../../../src/main/teaching/assignment/worker-tasks.ts";
 import {
 	parseWithLabs,
 	readLessonText,
 	readListedLessonText,
-} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { attachPickedPrograms } from "../../../src/main/lesson-catalog/lesson-lab-files.ts";
-import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { attachPickedPrograms } from "../../../src/main/teaching/lesson-catalog/lesson-lab-files.ts";
+import { exportLessons } from "../../../src/main/teaching/lesson-export/export-lessons.ts";
+import { readAssignment, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { programBlocksOf, starterCode } from "../../../src/teaching/lesson/exercise.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { inlineTester, trustingTester, withoutSources } from "../../support/teaching/assignment.ts";
 import { designs, taskLab, taskLesson } from "../../support/teaching/design-task.ts";

@@ -3,16 +3,16 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
-import { type MarkedHandIn, markedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
-import { withPointsMax } from "../../../src/application/assignment/points.ts";
-import type { ProgramVerdict } from "../../../src/application/assignment/program-verdict.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { type CodeToTest, testCode } from "../../../src/engine/program-test/program-tests.ts";
-import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { markHandIn } from "../../../src/main/teaching/assignment/mark-hand-in.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { ProgramMarker } from "../../../src/main/teaching/marking/program-marks.ts";
+import { readAssignment, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { type MarkedHandIn, markedHandIn } from "../../../src/teaching/assignment/marked-hand-in.ts";
+import { withPointsMax } from "../../../src/teaching/assignment/points.ts";
+import type { ProgramVerdict } from "../../../src/teaching/assignment/program-verdict.ts";
 import { counterCode } from "../../support/teaching/exercise.ts";
 
 const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-5", name);

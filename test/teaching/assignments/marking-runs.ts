@@ -1,6 +1,5 @@
 /** Lists the runs with which a program is marked, so that two releases can be compared. */
 
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { labWithCode } from "../../../src/engine/program-test/lab-with-code.ts";
 import { type CodeToTest, testOverrides } from "../../../src/engine/program-test/program-tests.ts";
 import { executeInline, type RunSequence } from "../../../src/engine/run/headless-run.ts";
@@ -8,6 +7,7 @@ import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { runSeed } from "../../../src/engine/search/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 
 const digestChars = 8;

@@ -1,7 +1,7 @@
 /** Two teachers edit one lesson, and publish editions of their own. */
 import { mkdtempSync, readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import type { CorrectionChoices } from "../../../src/application/assignment/correction/correction.ts";
+import type { CorrectionChoices } from "../../../src/teaching/assignment/correction/correction.ts";
 import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { Pupil, plan } from "../../support/teaching/corrections.ts";
 import { listConflicts, Marker } from "../../support/teaching/marker.ts";

@@ -1,16 +1,13 @@
 /** Only files that need it get a format that 0.7.0 refuses, and the teacher learns of it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
-import { copyKey } from "../../../src/application/assignment/copy-key.ts";
-import { courseVersionFor, readCourse } from "../../../src/application/course/course.ts";
-import {
-	describeReleaseForAssignment,
-	describeReleaseForCourse,
-} from "../../../src/application/course/needed-release.ts";
-import { pauseConditionOf } from "../../../src/application/lesson/lesson.ts";
 import { withoutLaterOptions } from "../../../src/shared/lab/later-options.ts";
 import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
+import { type AssignmentKey, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { copyKey } from "../../../src/teaching/assignment/copy-key.ts";
+import { courseVersionFor, readCourse } from "../../../src/teaching/course/course.ts";
+import { describeReleaseForAssignment, describeReleaseForCourse } from "../../../src/teaching/course/needed-release.ts";
+import { pauseConditionOf } from "../../../src/teaching/lesson/lesson.ts";
 import { labIds, labText } from "../../support/runs/lab-run.ts";
 import { lessonWithoutTask, makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { mark, plan } from "../../support/teaching/corrections.ts";

@@ -1,12 +1,12 @@
 /** The order of options in new assignments, in their later editions, and in those of releases. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
-import { copyKey } from "../../../src/application/assignment/copy-key.ts";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import { readCourse } from "../../../src/application/course/course.ts";
-import { optionTexts } from "../../../src/application/lesson/editions/layout.ts";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
+import { type AssignmentKey, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { copyKey } from "../../../src/teaching/assignment/copy-key.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
+import { readCourse } from "../../../src/teaching/course/course.ts";
+import { optionTexts } from "../../../src/teaching/lesson/editions/layout.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
 import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { mark, plan } from "../../support/teaching/corrections.ts";
 

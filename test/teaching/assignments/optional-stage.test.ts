@@ -1,14 +1,18 @@
 /** The optional stage of the Raft project, in new assignments and in one that release ee29046e made. */
 import { strFromU8 } from "fflate/browser";
 import { describe, expect, test } from "vitest";
-import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
-import { noChoices } from "../../../src/application/assignment/correction/correction.ts";
-import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import { formatsNeededBy } from "../../../src/application/lesson/needed-formats.ts";
-import { requiredStepCount } from "../../../src/application/lesson/step-count.ts";
-import { firstCases, planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
-import { type AssignedLesson, makeAssignment, questionsToAssign } from "../../../src/main/assignment/new-assignment.ts";
-import { parseWithLabs, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { firstCases, planCorrection } from "../../../src/main/teaching/assignment/correct-assignment.ts";
+import {
+	type AssignedLesson,
+	makeAssignment,
+	questionsToAssign,
+} from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { parseWithLabs, readListedLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { type AssignmentKey, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { noChoices } from "../../../src/teaching/assignment/correction/correction.ts";
+import { programBlocksOf } from "../../../src/teaching/lesson/exercise.ts";
+import { formatsNeededBy } from "../../../src/teaching/lesson/needed-formats.ts";
+import { requiredStepCount } from "../../../src/teaching/lesson/step-count.ts";
 import { readReleaseArchive } from "../../support/hosts/release-archive.ts";
 import { inlineTester, trustingTester } from "../../support/teaching/assignment.ts";
 

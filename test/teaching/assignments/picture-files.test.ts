@@ -4,16 +4,20 @@ import { dirname } from "node:path";
 import { encode } from "fast-png";
 import { strFromU8, unzipSync } from "fflate";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { courseJson } from "../../../src/application/course/course.ts";
-import { loadPictures } from "../../../src/application/lesson/pictures/load-pictures.ts";
-import { base64Of, picturesSchema, textsIn, toDataUrl } from "../../../src/application/lesson/pictures/pictures.ts";
-import { allTokensOf } from "../../../src/application/lesson/text/markdown-tokens.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { updateLesson } from "../../../src/main/lab-service/editor/lesson-files.ts";
 import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";
-import { parseWithLabs, readLesson, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { readDocument } from "../../../src/main/lesson-catalog/lesson-documents.ts";
-import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import {
+	parseWithLabs,
+	readLesson,
+	readListedLessonText,
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { readDocument } from "../../../src/main/teaching/lesson-catalog/lesson-documents.ts";
+import { exportLessons } from "../../../src/main/teaching/lesson-export/export-lessons.ts";
+import { courseJson } from "../../../src/teaching/course/course.ts";
+import { loadPictures } from "../../../src/teaching/lesson/pictures/load-pictures.ts";
+import { base64Of, picturesSchema, textsIn, toDataUrl } from "../../../src/teaching/lesson/pictures/pictures.ts";
+import { allTokensOf } from "../../../src/teaching/lesson/text/markdown-tokens.ts";
 import { testNeeding } from "../../support/system-needs.ts";
 import { trustingTester } from "../../support/teaching/assignment.ts";
 import { CourseAuthor } from "../../support/teaching/course.ts";

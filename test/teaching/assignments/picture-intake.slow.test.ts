@@ -1,12 +1,12 @@
 /** Photos, screenshots and drawings on their way from a lesson's folder to students. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { courseJson } from "../../../src/application/course/course.ts";
-import { base64Of, pictureLimits } from "../../../src/application/lesson/pictures/pictures.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { updateLesson } from "../../../src/main/lab-service/editor/lesson-files.ts";
-import { readLesson, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { readDocument } from "../../../src/main/lesson-catalog/lesson-documents.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { readLesson, readListedLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { readDocument } from "../../../src/main/teaching/lesson-catalog/lesson-documents.ts";
+import { courseJson } from "../../../src/teaching/course/course.ts";
+import { base64Of, pictureLimits } from "../../../src/teaching/lesson/pictures/pictures.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { trustingTester } from "../../support/teaching/assignment.ts";
 import { CourseAuthor } from "../../support/teaching/course.ts";

@@ -1,9 +1,9 @@
 /** Changes of the text above a question. The expected points were worked out by hand. */
 import { afterAll, expect, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { isRespelling } from "../../../src/application/assignment/correction/premise.ts";
-import { listCorrectableQuestions } from "../../../src/application/marking/correctable-questions.ts";
-import { correctKey } from "../../../src/application/marking/key-correction.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { isRespelling } from "../../../src/teaching/assignment/correction/premise.ts";
+import { listCorrectableQuestions } from "../../../src/teaching/marking/correctable-questions.ts";
+import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
 import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { mark, Pupil, plan } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -3,23 +3,23 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
-import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
-import { assignCases } from "../../../src/application/assignment/student.ts";
-import { codeDigest } from "../../../src/application/lesson/exercise.ts";
-import { lessonLimits } from "../../../src/application/lesson/lesson.ts";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
-import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { saveHandIn } from "../../../src/main/assignment/save-hand-in.ts";
-import { WorkPool } from "../../../src/main/assignment/work-pool.ts";
-import { createPlanCache, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { ClassMarking, type MarkOptions } from "../../../src/main/marking/class-marking.ts";
-import { ProgramMarker, saveFailingRun } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { AnswerSheet } from "../../../src/main/teaching/assignment/answer-sheet.ts";
+import { markHandIn } from "../../../src/main/teaching/assignment/mark-hand-in.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { saveHandIn } from "../../../src/main/teaching/assignment/save-hand-in.ts";
+import { WorkPool } from "../../../src/main/teaching/assignment/work-pool.ts";
+import { createPlanCache, readLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { ClassMarking, type MarkOptions } from "../../../src/main/teaching/marking/class-marking.ts";
+import { ProgramMarker, saveFailingRun } from "../../../src/main/teaching/marking/program-marks.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
+import { type AssignmentKey, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import type { MarkedHandIn } from "../../../src/teaching/assignment/marked-hand-in.ts";
+import { assignCases } from "../../../src/teaching/assignment/student.ts";
+import { codeDigest } from "../../../src/teaching/lesson/exercise.ts";
+import { lessonLimits } from "../../../src/teaching/lesson/lesson.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { CliProcess, type CliResult } from "../../support/hosts/cli-process.ts";
 import {
 	inlineTester,

@@ -3,18 +3,22 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
-import { assignCases } from "../../../src/application/assignment/student.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";
-import { AnswerSheet } from "../../../src/main/assignment/answer-sheet.ts";
-import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
-import { WorkPool } from "../../../src/main/assignment/work-pool.ts";
-import { applyAnswerSheet } from "../../../src/main/assignment/work-through.ts";
-import { createPlanCache, parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
-import { saveFailingRun } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { AnswerSheet } from "../../../src/main/teaching/assignment/answer-sheet.ts";
+import { openHandIn } from "../../../src/main/teaching/assignment/hand-in-file.ts";
+import { WorkPool } from "../../../src/main/teaching/assignment/work-pool.ts";
+import { applyAnswerSheet } from "../../../src/main/teaching/assignment/work-through.ts";
+import {
+	createPlanCache,
+	parseWithLabs,
+	readLessonText,
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { ClassMarking } from "../../../src/main/teaching/marking/class-marking.ts";
+import { saveFailingRun } from "../../../src/main/teaching/marking/program-marks.ts";
+import { readAssignment, readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { assignCases } from "../../../src/teaching/assignment/student.ts";
 import { CliProcess, type CliResult } from "../../support/hosts/cli-process.ts";
 import { pythonCounterCode, twoLanguageFiles, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

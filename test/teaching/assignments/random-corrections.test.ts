@@ -1,7 +1,7 @@
 /** Marks hand-ins from random editions, and compares the points with a model that gives every option a hidden id. */
 import { afterAll, expect, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { type DrawBelow, drawsOf } from "../../support/programs/random-modules.ts";
 import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";

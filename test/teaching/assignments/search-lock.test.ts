@@ -1,12 +1,12 @@
 /** A new assignment with points for a task turns off "Find a failure". */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readKey } from "../../../src/application/assignment/assignment.ts";
-import { copyKey } from "../../../src/application/assignment/copy-key.ts";
-import { courseVersionFor, readCourse } from "../../../src/application/course/course.ts";
-import { describeReleaseForAssignment } from "../../../src/application/course/needed-release.ts";
-import { readBackup } from "../../../src/application/marking/merge/backup.ts";
-import { makeAssignment, type NewAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { makeAssignment, type NewAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { copyKey } from "../../../src/teaching/assignment/copy-key.ts";
+import { courseVersionFor, readCourse } from "../../../src/teaching/course/course.ts";
+import { describeReleaseForAssignment } from "../../../src/teaching/course/needed-release.ts";
+import { readBackup } from "../../../src/teaching/marking/merge/backup.ts";
 import { lessonWithoutTask, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { plan } from "../../support/teaching/corrections.ts";
 

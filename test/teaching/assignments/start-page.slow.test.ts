@@ -2,13 +2,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { type Assignment, readAssignment } from "../../../src/application/assignment/assignment.ts";
-import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { listAssignments } from "../../../src/renderer/features/assignments/state/assignment-list.ts";
 import { findSearchLock, findSolverLock } from "../../../src/renderer/features/assignments/state/assignment-locks.ts";
 import { digestWork, loadHandInStatuses } from "../../../src/renderer/features/assignments/state/hand-in-status.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { type Assignment, readAssignment } from "../../../src/teaching/assignment/assignment.ts";
+import type { LessonAction } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { LessonTab } from "../lessons/lesson-tab.ts";

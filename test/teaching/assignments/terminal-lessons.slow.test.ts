@@ -3,22 +3,22 @@
  * cause random faults before each task, and then follow its hints. The hand-in must get the points of every task.
  */
 import { expect, test } from "vitest";
-import { assignCases } from "../../../src/application/assignment/student.ts";
-import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
-import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
-import { fillPlaceholdersAt } from "../../../src/application/lesson/progress/simulation.ts";
-import { buildCommandActions } from "../../../src/application/lesson/progress/student-actions.ts";
-import { solutionAt } from "../../../src/application/lesson/progress/tasks.ts";
-import { expressionsInTexts } from "../../../src/application/lesson/text/expression-syntax.ts";
-import { expressionsInLesson } from "../../../src/application/lesson/text/expressions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { createPlanCache, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { createPlanCache, readListedLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { askLine } from "../../../src/shared/command/command-grammar.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { assignCases } from "../../../src/teaching/assignment/student.ts";
+import type { BlockOf } from "../../../src/teaching/lesson/lesson.ts";
+import { deriveProgress } from "../../../src/teaching/lesson/progress/engine.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import type { BlockProgress } from "../../../src/teaching/lesson/progress/progress.ts";
+import { fillPlaceholdersAt } from "../../../src/teaching/lesson/progress/simulation.ts";
+import { buildCommandActions } from "../../../src/teaching/lesson/progress/student-actions.ts";
+import { solutionAt } from "../../../src/teaching/lesson/progress/tasks.ts";
+import { expressionsInTexts } from "../../../src/teaching/lesson/text/expression-syntax.ts";
+import { expressionsInLesson } from "../../../src/teaching/lesson/text/expressions.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { drawsOf } from "../../support/programs/random-modules.ts";
 import { inlineTester } from "../../support/teaching/assignment.ts";

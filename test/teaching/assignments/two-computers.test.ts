@@ -8,12 +8,12 @@ import {
 	type AnswerDecision,
 	type AssignmentKey,
 	answerDecisions,
-} from "../../../src/application/assignment/assignment.ts";
-import { copyKey } from "../../../src/application/assignment/copy-key.ts";
-import { compareAssignments } from "../../../src/application/assignment/lineage.ts";
-import { sides } from "../../../src/application/assignment/replaced-values.ts";
-import { listCorrectableQuestions } from "../../../src/application/marking/correctable-questions.ts";
-import type { KeyCorrection } from "../../../src/application/marking/key-correction.ts";
+} from "../../../src/teaching/assignment/assignment.ts";
+import { copyKey } from "../../../src/teaching/assignment/copy-key.ts";
+import { compareAssignments } from "../../../src/teaching/assignment/lineage.ts";
+import { sides } from "../../../src/teaching/assignment/replaced-values.ts";
+import { listCorrectableQuestions } from "../../../src/teaching/marking/correctable-questions.ts";
+import type { KeyCorrection } from "../../../src/teaching/marking/key-correction.ts";
 import { Dice } from "../../simulator/audits/random-faults.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";

@@ -1,11 +1,11 @@
 /** Questions that are withdrawn from a key, and brought back before an edition is published without them. */
 import { expect, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { noChoices } from "../../../src/application/assignment/correction/correction.ts";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import { correctKey } from "../../../src/application/marking/key-correction.ts";
-import { listKeyQuestions } from "../../../src/application/marking/question-list.ts";
-import { planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
+import { planCorrection } from "../../../src/main/teaching/assignment/correct-assignment.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { noChoices } from "../../../src/teaching/assignment/correction/correction.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
+import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
+import { listKeyQuestions } from "../../../src/teaching/marking/question-list.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { drawsOf } from "../../support/programs/random-modules.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";

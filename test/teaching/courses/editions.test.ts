@@ -3,21 +3,21 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { unzipSync } from "fflate";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";
+import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
+import { scormPackage } from "../../../src/main/teaching/course/scorm-package.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
 import {
 	type Course,
 	compareEditions,
 	courseJson,
 	courseVersionFor,
 	readCourse,
-} from "../../../src/application/course/course.ts";
-import { namedBlocks, optionTexts, stampActions } from "../../../src/application/lesson/editions/layout.ts";
-import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
-import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";
-import { scormPackage } from "../../../src/main/course/scorm-package.ts";
-import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+} from "../../../src/teaching/course/course.ts";
+import { namedBlocks, optionTexts, stampActions } from "../../../src/teaching/lesson/editions/layout.ts";
+import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";

@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/contract/client.ts";
-import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
-import { defaultPublication, type Publication } from "../../../src/application/course/publication.ts";
 import { installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";
 import { LessonTests } from "../../../src/renderer/features/course/state/lesson-tests.ts";
 import { publish } from "../../../src/renderer/features/teacher/state/publish.ts";
 import type { TeachingHost } from "../../../src/renderer/features/teacher/state/teaching.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";
+import { type Course, courseJson, readCourse } from "../../../src/teaching/course/course.ts";
+import { defaultPublication, type Publication } from "../../../src/teaching/course/publication.ts";
 import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { pingLesson } from "../../support/teaching/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";

@@ -1,11 +1,11 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { courseJson, readCourse } from "../../../src/application/course/course.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { readListedLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
+import { courseJson, readCourse } from "../../../src/teaching/course/course.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";

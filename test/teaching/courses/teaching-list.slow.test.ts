@@ -2,13 +2,13 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { type CorrectionChoices, noChoices } from "../../../src/application/assignment/correction/correction.ts";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import type { LabClient } from "../../../src/contract/client.ts";
-import { defaultPublication } from "../../../src/application/course/publication.ts";
-import { shiftDate } from "../../../src/main/assignment/local-dates.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { WorkingCopies } from "../../../src/main/marking/working-copies.ts";
+import { shiftDate } from "../../../src/main/teaching/assignment/local-dates.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import { WorkingCopies } from "../../../src/main/teaching/marking/working-copies.ts";
+import { type CorrectionChoices, noChoices } from "../../../src/teaching/assignment/correction/correction.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
+import { defaultPublication } from "../../../src/teaching/course/publication.ts";
 import { openKey, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 

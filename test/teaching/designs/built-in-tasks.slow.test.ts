@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
-import { testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { findDesignRemedies } from "../../../src/engine/why/design-remedies.ts";
-import { lessonIds } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { lessonIds } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
+import { testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { designLevels, levelsBefore } from "../../../src/shared/design/levels.ts";
 import { explain, wordsOf } from "../../simulator/why/explain-inline.ts";
 import { firstSeeds } from "../../support/depth.ts";

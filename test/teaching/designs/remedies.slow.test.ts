@@ -2,10 +2,10 @@
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { labTextOf, programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { openDesign } from "../../../src/renderer/features/lab-editor/state/design-controller.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
+import { labTextOf, programBlocksOf } from "../../../src/teaching/lesson/exercise.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { setUpTab } from "../lessons/lesson-page.ts";

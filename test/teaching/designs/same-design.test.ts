@@ -1,12 +1,12 @@
 /** An edit that cannot change a run keeps the design's test. */
 
 import { expect, test } from "vitest";
-import { codeStatus, isTestCurrent, programBlocksOf, testDigest } from "../../../src/application/lesson/exercise.ts";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { listVersions } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
 import { isSameDesign } from "../../../src/shared/design/same-design.ts";
+import { codeStatus, isTestCurrent, programBlocksOf, testDigest } from "../../../src/teaching/lesson/exercise.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
 import { designs } from "../../support/teaching/design-task.ts";
 
 const tested = designs.right;

@@ -1,15 +1,15 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
-import { parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { composeDesign } from "../../../src/shared/design/task.ts";
 import { scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";
 import { parseLastJson, runCli } from "../../support/hosts/command-line.ts";

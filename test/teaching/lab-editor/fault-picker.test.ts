@@ -1,11 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { conditionKey, offeredConditions } from "../../../src/lab-editor/scenario/conditions.ts";
-import {
-	type FaultOffer,
-	faultOffers,
-	flattenOffers,
-} from "../../../src/lab-editor/scenario/fault-offers.ts";
+import { type FaultOffer, faultOffers, flattenOffers } from "../../../src/lab-editor/scenario/fault-offers.ts";
 import type { TrackRow } from "../../../src/lab-editor/scenario/track.ts";
 import { valueFieldOf } from "../../../src/lab-editor/scenario/value-field.ts";
 import { LabEditing } from "../../../src/renderer/features/lab-editor/state/lab-editing.ts";

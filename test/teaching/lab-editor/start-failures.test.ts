@@ -1,7 +1,7 @@
 /** Compares the warnings about a service that cannot start with what the kernel does, for every service. */
 import { expect, test } from "vitest";
-import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
 import type { ServiceDefinition } from "../../../src/core/node-api.ts";
+import { checkLab } from "../../../src/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { namesNodes } from "../../../src/shared/lab/service-calls.ts";
 import { runPlan } from "../../support/runs/lab-run.ts";

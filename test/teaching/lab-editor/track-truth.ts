@@ -3,11 +3,11 @@
  * track's dry run.
  */
 
+import { InlineExecutor } from "../../../src/core/inline-executor.ts";
+import { Kernel } from "../../../src/core/kernel.ts";
 import { candidateCommands } from "../../../src/lab-editor/scenario/dry-run.ts";
 import { readScenario } from "../../../src/lab-editor/scenario/scenario.ts";
 import { buildTrack, type Track, type TrackRow } from "../../../src/lab-editor/scenario/track.ts";
-import { InlineExecutor } from "../../../src/core/inline-executor.ts";
-import { Kernel } from "../../../src/core/kernel.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { Command } from "../../../src/shared/command/command.ts";
 import { kindId } from "../../../src/shared/events/event-record.ts";

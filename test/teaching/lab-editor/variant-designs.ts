@@ -1,16 +1,16 @@
 /** Makes a task from a built-in lab, and a wrong design from one of the lab's breaking variants. */
 import { parse } from "yaml";
-import { catalogueOf, durationOf, networkOf } from "../../../src/application/design-task/derive-task.ts";
-import { type ModelLab, readModelLab } from "../../../src/application/design-task/model-lab.ts";
-import { fillTaskForm, ticked } from "../../../src/application/design-task/task-form.ts";
-import { asList, asMap, isSameValue, type RawMap } from "../../../src/lab-editor/raw-data.ts";
 import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
+import { asList, asMap, isSameValue, type RawMap } from "../../../src/lab-editor/raw-data.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { formatLab, pick } from "../../../src/shared/design/task.ts";
 import { globMatches } from "../../../src/shared/plan/plan-index.ts";
+import { catalogueOf, durationOf, networkOf } from "../../../src/teaching/design-task/derive-task.ts";
+import { type ModelLab, readModelLab } from "../../../src/teaching/design-task/model-lab.ts";
+import { fillTaskForm, ticked } from "../../../src/teaching/design-task/task-form.ts";
 
 const catalogue = catalogueOf([...registry.values()]);
 

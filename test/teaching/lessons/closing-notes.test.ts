@@ -1,9 +1,9 @@
 /** The lecture note and the experiment in a lesson's head, and on the teacher's page. */
 import { expect, test } from "vitest";
-import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { fillLesson } from "../../../src/main/lesson-export/filled-lesson.ts";
-import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { fillLesson } from "../../../src/main/teaching/lesson-export/filled-lesson.ts";
+import { teacherDocument } from "../../../src/main/teaching/lesson-export/teacher-page.ts";
+import type { ParsedLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 
 function parseWithHead(head: string): ParsedLesson {
 	const text = `---\ntitle: T\nsummary: S\nlab: front-door\nvariant: no-faults\n${head}\n---\n\n## One\n\nText.\n`;

@@ -5,14 +5,14 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import type { BlockOf, Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
-import { shownOrder } from "../../../src/application/lesson/shuffle.ts";
-import { blockTexts } from "../../../src/application/lesson/text/expressions.ts";
-import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { Terms } from "../../../src/renderer/features/lessons/terms.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
+import type { BlockOf, Lesson, LessonBlock } from "../../../src/teaching/lesson/lesson.ts";
+import { defaultLessonSeed } from "../../../src/teaching/lesson/progress/simulation.ts";
+import { shownOrder } from "../../../src/teaching/lesson/shuffle.ts";
+import { blockTexts } from "../../../src/teaching/lesson/text/expressions.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 /**

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { chooseMainAction } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { makeTestAssignment, withoutSources } from "../../support/teaching/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";

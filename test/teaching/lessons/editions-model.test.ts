@@ -4,12 +4,12 @@
  */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
-import { continueHistory, findRewordedOptions } from "../../../src/application/lesson/editions/next-edition.ts";
-import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
-import { actionLog, type LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
-import { compactLog } from "../../../src/application/lesson/progress/lesson-work.ts";
+import { stampActions } from "../../../src/teaching/lesson/editions/layout.ts";
+import { continueHistory, findRewordedOptions } from "../../../src/teaching/lesson/editions/next-edition.ts";
+import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
+import type { Lesson, LessonBlock } from "../../../src/teaching/lesson/lesson.ts";
+import { actionLog, type LessonAction } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { compactLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
 import { parseTestLesson } from "./lesson-page.ts";
 
 const template = parseTestLesson(`---

@@ -1,15 +1,15 @@
 /** What a student finds on the lesson page after the lesson has changed. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
-import { continueHistory, findRewordedOptions } from "../../../src/application/lesson/editions/next-edition.ts";
-import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
-import { compactLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
+import { readLessonWithHistory } from "../../../src/main/teaching/lesson-catalog/lesson-history.ts";
 import { listPendingSteps } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
+import { stampActions } from "../../../src/teaching/lesson/editions/layout.ts";
+import { continueHistory, findRewordedOptions } from "../../../src/teaching/lesson/editions/next-edition.ts";
+import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { compactLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
 import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { plan } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -1,10 +1,10 @@
 /** The lesson editor's examples must pass the check of `quorate lessons` in every built-in lab and lesson. */
 import { expect, test } from "vitest";
-import { type ExampleKind, exampleKinds } from "../../../src/application/lesson-editor/examples.ts";
-import { type LessonDocument, mergeFiles } from "../../../src/application/lesson-editor/lesson-document.ts";
-import { lessonEditorTasks as tasks } from "../../../src/main/assignment/lesson-editor-tasks.ts";
 import { labIds, labsFolder } from "../../../src/main/catalog/lab-catalog.ts";
-import { lessonIds } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { lessonEditorTasks as tasks } from "../../../src/main/teaching/assignment/lesson-editor-tasks.ts";
+import { lessonIds } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { type ExampleKind, exampleKinds } from "../../../src/teaching/lesson-editor/examples.ts";
+import { type LessonDocument, mergeFiles } from "../../../src/teaching/lesson-editor/lesson-document.ts";
 import { sample } from "../../support/depth.ts";
 
 /** Has neither a `labs` nor a `lessons` folder. */

@@ -1,16 +1,16 @@
 /** Wherever the cursor is, Insert adds something that is displayed, and leaves the rest of the lesson as it was. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { textsIn } from "../../../src/application/lesson/pictures/pictures.ts";
-import { allTokensOf } from "../../../src/application/lesson/text/markdown-tokens.ts";
-import { exampleKinds } from "../../../src/application/lesson-editor/examples.ts";
-import type { LessonDocument } from "../../../src/application/lesson-editor/lesson-document.ts";
-import { lessonEditorTasks as tasks } from "../../../src/main/assignment/lesson-editor-tasks.ts";
 import { labsFolder } from "../../../src/main/catalog/lab-catalog.ts";
-import { lessonIds } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { lessonEditorTasks as tasks } from "../../../src/main/teaching/assignment/lesson-editor-tasks.ts";
+import { lessonIds } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { insertExample, insertInline } from "../../../src/renderer/features/lesson-editor/state/insertions.ts";
 import { LessonEditor } from "../../../src/renderer/features/lesson-editor/state/lesson-editor.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
+import { textsIn } from "../../../src/teaching/lesson/pictures/pictures.ts";
+import { allTokensOf } from "../../../src/teaching/lesson/text/markdown-tokens.ts";
+import { exampleKinds } from "../../../src/teaching/lesson-editor/examples.ts";
+import type { LessonDocument } from "../../../src/teaching/lesson-editor/lesson-document.ts";
 import { sample } from "../../support/depth.ts";
 
 /** Has neither a `labs` nor a `lessons` folder. */

@@ -5,19 +5,19 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { readLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { LessonPreview } from "../../../src/renderer/features/lesson-editor/state/lesson-preview.ts";
+import type { ExerciseSource } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
+import { WorkbenchController } from "../../../src/renderer/features/workbench/state/workbench-controller.ts";
+import { required } from "../../../src/shared/errors.ts";
 import {
 	codeDigest,
 	isTestCurrent,
 	type ProgramBlock,
 	programBlocksOf,
-} from "../../../src/application/lesson/exercise.ts";
-import { lessonLimits } from "../../../src/application/lesson/lesson.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { LessonPreview } from "../../../src/renderer/features/lesson-editor/state/lesson-preview.ts";
-import type { ExerciseSource } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
-import { WorkbenchController } from "../../../src/renderer/features/workbench/state/workbench-controller.ts";
-import { required } from "../../../src/shared/errors.ts";
+} from "../../../src/teaching/lesson/exercise.ts";
+import { lessonLimits } from "../../../src/teaching/lesson/lesson.ts";
 import { testLab } from "../../support/hosts/lab-window.ts";
 import { programApi } from "../../support/programs/program-warnings.ts";
 import { trustingTester } from "../../support/teaching/assignment.ts";

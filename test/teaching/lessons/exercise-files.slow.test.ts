@@ -1,12 +1,16 @@
 /** Tests reading and exporting a lesson with a `program` block. */
 import { afterAll, expect, test } from "vitest";
-import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import { fillPlaceholders } from "../../../src/application/lesson/text/lesson-text.ts";
 import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";
-import { listLessons, parseWithLabs, readNamedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";
-import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
+import {
+	listLessons,
+	parseWithLabs,
+	readNamedLessonText,
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { readExercise } from "../../../src/main/teaching/lesson-catalog/lesson-exercise.ts";
+import { exportLessons } from "../../../src/main/teaching/lesson-export/export-lessons.ts";
 import { detachFiles } from "../../../src/shared/program/attached-files.ts";
+import { programBlocksOf } from "../../../src/teaching/lesson/exercise.ts";
+import { fillPlaceholders } from "../../../src/teaching/lesson/text/lesson-text.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";
 import { readLessonFile } from "../../support/teaching/read-lesson-file.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

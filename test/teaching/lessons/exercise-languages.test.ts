@@ -1,5 +1,14 @@
 /** Exercises in JavaScript and Python: the lesson's syntax, the student's choice, and the assignment. Runs no program. */
 import { afterAll, describe, expect, test } from "vitest";
+import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import {
+	type LessonText,
+	parseWithLabs,
+	readLessonText,
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { detachFiles } from "../../../src/shared/program/attached-files.ts";
+import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
 import {
 	answeredProgram,
 	chosenLanguage,
@@ -11,15 +20,10 @@ import {
 	programBlocksOf,
 	starterCode,
 	testDigest,
-} from "../../../src/application/lesson/exercise.ts";
-import { type ActionLog, actionLog, type LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
-import { compactLog, foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import { withDeadline } from "../../../src/application/marking/key-correction.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";
-import { type LessonText, parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { detachFiles } from "../../../src/shared/program/attached-files.ts";
-import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
+} from "../../../src/teaching/lesson/exercise.ts";
+import { type ActionLog, actionLog, type LessonAction } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { compactLog, foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import { withDeadline } from "../../../src/teaching/marking/key-correction.ts";
 import { trustingTester, withoutSources } from "../../support/teaching/assignment.ts";
 import {
 	counterCode,

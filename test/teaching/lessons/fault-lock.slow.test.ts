@@ -1,12 +1,12 @@
 /** When a run with a hidden fault may be opened or exported, with the window's controllers and a real lab service. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { hiddenFaultLabIds } from "../../../src/application/lesson/fault-questions.ts";
-import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { digestWork } from "../../../src/renderer/features/assignments/state/hand-in-status.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { hiddenFaultLabIds } from "../../../src/teaching/lesson/fault-questions.ts";
+import type { LessonAction } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { LessonTab } from "./lesson-tab.ts";

@@ -4,14 +4,14 @@
  */
 
 import { expect, test } from "vitest";
-import { withoutAnswers } from "../../../src/application/assignment/questions.ts";
-import type { ActionLog, ActionOf } from "../../../src/application/lesson/progress/action-log.ts";
-import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { withoutAnswers } from "../../../src/teaching/assignment/questions.ts";
+import type { ActionLog, ActionOf } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../src/teaching/lesson/progress/engine.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import type { BlockProgress } from "../../../src/teaching/lesson/progress/progress.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 const { lesson } = readLesson("commit");

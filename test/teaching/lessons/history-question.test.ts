@@ -1,14 +1,14 @@
 /** A `history` question from its source to its marks. orders.test.ts tests the search. */
 import { afterAll, describe, expect, test } from "vitest";
-import { readKey } from "../../../src/application/assignment/assignment.ts";
-import { findQuestion } from "../../../src/application/assignment/questions.ts";
-import { courseVersionFor } from "../../../src/application/course/course.ts";
-import { correctKey } from "../../../src/application/marking/key-correction.ts";
-import { exportableQuestions } from "../../../src/main/lesson-export/filled-lesson.ts";
-import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts";
+import { exportableQuestions } from "../../../src/main/teaching/lesson-export/filled-lesson.ts";
+import { teacherDocument } from "../../../src/main/teaching/lesson-export/teacher-page.ts";
 import { describeMistake, readQuestionState } from "../../../src/renderer/features/lessons/history/question-state.ts";
 import { canShowVerdicts, chooseMainAction } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { assert } from "../../../src/shared/errors.ts";
+import { readKey } from "../../../src/teaching/assignment/assignment.ts";
+import { findQuestion } from "../../../src/teaching/assignment/questions.ts";
+import { courseVersionFor } from "../../../src/teaching/course/course.ts";
+import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
 import { createHandIn, makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { mark, plan } from "../../support/teaching/corrections.ts";
 import { filledLesson } from "../../support/teaching/filled-lessons.ts";

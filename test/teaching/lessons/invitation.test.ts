@@ -1,10 +1,10 @@
 /** Which click a step asks for, given the commands of its button. */
 import { expect, test } from "vitest";
-import type { LessonBlock } from "../../../src/application/lesson/lesson.ts";
-import type { BlockProgress, StepProgress } from "../../../src/application/lesson/progress/progress.ts";
-import { createPlanCache, shippedLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { createPlanCache, shippedLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { describeInvitation, findInvitation } from "../../../src/renderer/features/lessons/invitation/invitation.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
+import type { LessonBlock } from "../../../src/teaching/lesson/lesson.ts";
+import type { BlockProgress, StepProgress } from "../../../src/teaching/lesson/progress/progress.ts";
 
 const setup = { lab: "leader-election", variant: "no-faults", parameters: {}, commands: [] };
 const plan = createPlanCache()(setup);

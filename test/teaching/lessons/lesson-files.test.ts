@@ -1,11 +1,11 @@
 /** Tests reading lesson files as teachers write them: with typos, with trailing spaces, or with a custom lab file. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { parseLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
-import { lessonIds, lessonsFolder, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { workerTasks } from "../../../src/main/teaching/assignment/worker-tasks.ts";
+import { lessonIds, lessonsFolder, readLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { parseLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 import { createHandIn, inlineTester, pingLesson } from "../../support/teaching/assignment.ts";
 import { readLessonFile } from "../../support/teaching/read-lesson-file.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

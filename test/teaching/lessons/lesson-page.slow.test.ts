@@ -1,14 +1,14 @@
 /** Continues lesson-page.test.ts with the cases that start several runs. */
 import { readFileSync } from "node:fs";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { handInField } from "../../../src/application/assignment/hand-in.ts";
-import { waitsMax } from "../../../src/application/lesson/progress/tasks.ts";
-import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
+import { readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { canIssueCommands, isPlaybackLocked } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { StoredRuns } from "../../../src/renderer/features/start/state/stored-runs.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { handInField } from "../../../src/teaching/assignment/hand-in.ts";
+import { waitsMax } from "../../../src/teaching/lesson/progress/tasks.ts";
 import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { crashedNodesOf, parseTestLesson, runStateOf, setUpTab, taskLesson } from "./lesson-page.ts";

@@ -1,5 +1,4 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { flushJournals } from "../../../src/renderer/features/lessons/state/action-journal.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import {
@@ -11,6 +10,7 @@ import {
 import { taskFeedback } from "../../../src/renderer/features/lessons/task-feedback.ts";
 import type { Selection } from "../../../src/renderer/features/run/state/run-state.ts";
 import { listUnsavedWrites } from "../../../src/renderer/state/unsaved-work.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { pingLesson } from "../../support/teaching/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";

@@ -1,7 +1,7 @@
 /** The fixture of the lesson page's tests in both tiers. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from "vitest";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
 import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
 

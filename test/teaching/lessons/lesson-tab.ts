@@ -1,26 +1,22 @@
 /** Simulates a browser tab: the lesson page's controllers, connected to a real lab service. */
 
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
-import { assignCases } from "../../../src/application/assignment/student.ts";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import type { AnswerInput } from "../../../src/application/lesson/progress/action-log.ts";
-import {
-	type BlockProgress,
-	findOpenBlock,
-	type LessonCase,
-} from "../../../src/application/lesson/progress/progress.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { markHandIn } from "../../../src/main/teaching/assignment/mark-hand-in.ts";
+import { createPlanCache, readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { type HandInContent, loadHandIn } from "../../../src/renderer/features/assignments/state/hand-in-content.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import { interpolateValues } from "../../../src/renderer/features/lessons/state/step-view.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { assert } from "../../../src/shared/errors.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import type { MarkedHandIn } from "../../../src/teaching/assignment/marked-hand-in.ts";
+import { assignCases } from "../../../src/teaching/assignment/student.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
+import type { AnswerInput } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { type BlockProgress, findOpenBlock, type LessonCase } from "../../../src/teaching/lesson/progress/progress.ts";
+import { defaultLessonSeed } from "../../../src/teaching/lesson/progress/simulation.ts";
 import type { TestLab } from "../../support/hosts/lab-window.ts";
 
 const getPlan = createPlanCache();

@@ -1,12 +1,12 @@
 /** How a lesson declares the levels of an exercise, and what the check of a lesson says about them. */
 
 import { afterAll, expect, test } from "vitest";
-import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import type { Level } from "../../../src/application/lesson/level.ts";
-import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";
-import { parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { parseWithLabs, readLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { programBlocksOf } from "../../../src/teaching/lesson/exercise.ts";
+import type { Level } from "../../../src/teaching/lesson/level.ts";
+import type { ParsedLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 

@@ -1,8 +1,8 @@
 /** A student of release 0.7.0 continues where they were, although the path has two new lessons. */
 import { expect, test } from "vitest";
-import { numberedLessons } from "../../../src/application/lesson/lesson-order.ts";
-import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { chooseNextLesson } from "../../../src/renderer/features/start/state/next-lesson.ts";
+import { numberedLessons } from "../../../src/teaching/lesson/lesson-order.ts";
 
 const path = numberedLessons(listLessons("en").lessons);
 const formerPath = path.map(({ id }) => id).filter((id) => id !== "many-machines" && id !== "bring-the-work");

@@ -1,10 +1,10 @@
 /** The built-in lessons, exercises and design tasks are in one order, in which nothing is needed before it is taught. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { blockTexts } from "../../../src/application/lesson/text/expressions.ts";
-import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
+import { blockTexts } from "../../../src/teaching/lesson/text/expressions.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 /** The lessons whose ideas each item uses without teaching them again. Indirect prerequisites are left out. */

@@ -1,6 +1,6 @@
 /** Describes a student's progress as lines of text that do not depend on a lesson's wording, drawings or walkthroughs. */
-import type { LessonWork } from "../../../src/application/lesson/progress/lesson-work.ts";
-import type { BlockProgress, StepProgress } from "../../../src/application/lesson/progress/progress.ts";
+import type { LessonWork } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import type { BlockProgress, StepProgress } from "../../../src/teaching/lesson/progress/progress.ts";
 
 const freeKinds = ["text", "note", "show", "result", "walkthrough"];
 

@@ -1,14 +1,14 @@
 /** The stages of the shipped Raft project continue the student's code, in the lesson and in assignments. Runs no program. */
 import { describe, expect, test } from "vitest";
-import { currentCode, inLanguage, programBlocksOf, starterCode } from "../../../src/application/lesson/exercise.ts";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { type ActionLog, languageField } from "../../../src/application/lesson/progress/action-log.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import { editorLanguage, inheritedCode } from "../../../src/application/lesson/progress/stages.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import { parseWithLabs, readLessonText } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { type ProgramLanguage, programLanguages } from "../../../src/shared/program/language.ts";
+import { currentCode, inLanguage, programBlocksOf, starterCode } from "../../../src/teaching/lesson/exercise.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
+import { type ActionLog, languageField } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import { editorLanguage, inheritedCode } from "../../../src/teaching/lesson/progress/stages.ts";
 import { trustingTester } from "../../support/teaching/assignment.ts";
 
 const text = readLessonText("resources/lessons/exercise-raft/lesson.md");

@@ -2,8 +2,12 @@
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { embedLabs } from "../../../src/main/assignment/new-assignment.ts";
-import { lessonIds, parseWithLabs, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { embedLabs } from "../../../src/main/teaching/assignment/new-assignment.ts";
+import {
+	lessonIds,
+	parseWithLabs,
+	readListedLessonText,
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { identityText } from "../../../src/shared/lab/presentation-text.ts";
 import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";

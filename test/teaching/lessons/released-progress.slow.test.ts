@@ -2,18 +2,18 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { blockKeys } from "../../../src/application/lesson/editions/layout.ts";
-import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import { actionLog } from "../../../src/application/lesson/progress/action-log.ts";
-import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
-import { type LessonProgress, stepAt } from "../../../src/application/lesson/progress/progress.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
-import { expressionsInLesson } from "../../../src/application/lesson/text/expressions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { readLessonWithHistory } from "../../../src/main/teaching/lesson-catalog/lesson-history.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { blockKeys } from "../../../src/teaching/lesson/editions/layout.ts";
+import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
+import { actionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../src/teaching/lesson/progress/engine.ts";
+import { type LessonProgress, stepAt } from "../../../src/teaching/lesson/progress/progress.ts";
+import { defaultLessonSeed } from "../../../src/teaching/lesson/progress/simulation.ts";
+import { expressionsInLesson } from "../../../src/teaching/lesson/text/expressions.ts";
 import { describePosition, describeStep } from "./progress-summary.ts";
 
 interface SavedLesson {

@@ -1,10 +1,10 @@
 /** Remarks and hints that depend on the student's attempt: on the page, in the check of a lesson, and in assignments. */
 
 import { describe, expect, test } from "vitest";
-import { matchesNumber } from "../../../src/application/lesson/progress/remarks.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { matchesNumber } from "../../../src/teaching/lesson/progress/remarks.ts";
 import { makeTestAssignment, withoutSources } from "../../support/teaching/assignment.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";

@@ -1,11 +1,11 @@
 /** Saved work refers to a lesson by its id, so moving the lesson on the path changes none of it. */
 import { expect, test } from "vitest";
-import { assignCases } from "../../../src/application/assignment/student.ts";
-import { courseJson } from "../../../src/application/course/course.ts";
-import { layoutOf } from "../../../src/application/lesson/editions/layout.ts";
-import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { lessonsInCourse } from "../../../src/renderer/features/start/state/course-path.ts";
+import { assignCases } from "../../../src/teaching/assignment/student.ts";
+import { courseJson } from "../../../src/teaching/course/course.ts";
+import { layoutOf } from "../../../src/teaching/lesson/editions/layout.ts";
 import { inlineTester, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { mark, Pupil, plan } from "../../support/teaching/corrections.ts";

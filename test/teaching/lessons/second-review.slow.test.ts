@@ -1,22 +1,22 @@
 /** Answers of the second review that its claims cannot show: that the rejected fixes fail, and a history's model. */
 import { expect, test } from "vitest";
-import type { Operation } from "../../../src/application/lesson/consistency/history-block.ts";
-import { findStrongestModel } from "../../../src/application/lesson/consistency/orders.ts";
-import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import {
 	createPlanCache,
 	lessonsFolder,
 	parseWithLabs,
 	readLessonText,
-} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { engineContext } from "../../../src/main/run/engine-context.ts";
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { answerReceived, requestSent } from "../../../src/os/store/fact-names.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import type { FactValue } from "../../../src/shared/fact.ts";
+import type { Operation } from "../../../src/teaching/lesson/consistency/history-block.ts";
+import { findStrongestModel } from "../../../src/teaching/lesson/consistency/orders.ts";
+import { defaultLessonSeed, type RunPoint } from "../../../src/teaching/lesson/progress/simulation.ts";
 
 const source = readLessonText(`${lessonsFolder()}/second-review/lesson.md`);
 const planOf = createPlanCache();

@@ -1,13 +1,17 @@
 /** Saved progress still finds every step and option that the built-in lessons had in 0.5.0 and 0.6.0. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Layout } from "../../../src/application/lesson/editions/history.ts";
-import { digestTexts, stampStep } from "../../../src/application/lesson/editions/layout.ts";
-import { findOptions, findStep } from "../../../src/application/lesson/editions/resolve-work.ts";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { lessonIds, shippedLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { type Rewordings, readRewordings, shippedHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
+import { lessonIds, shippedLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import {
+	type Rewordings,
+	readRewordings,
+	shippedHistory,
+} from "../../../src/main/teaching/lesson-catalog/lesson-history.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { Layout } from "../../../src/teaching/lesson/editions/history.ts";
+import { digestTexts, stampStep } from "../../../src/teaching/lesson/editions/layout.ts";
+import { findOptions, findStep } from "../../../src/teaching/lesson/editions/resolve-work.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
 
 const acceptedDigests = (texts: Readonly<Record<string, string | null>> = {}): readonly string[] =>
 	Object.keys(texts).flatMap((text) => (texts[text] === null ? digestTexts([text]) : []));

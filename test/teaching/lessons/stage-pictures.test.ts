@@ -1,10 +1,10 @@
 /** What the stage shows besides a step's own drawing: the picture of a run that starts, and the plot of trials. */
 import { expect, test } from "vitest";
-import { requestScales } from "../../../src/application/lesson/progress/try-scales.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { readTryScales } from "../../../src/main/lesson-catalog/read-try-scales.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { readTryScales } from "../../../src/main/teaching/lesson-catalog/read-try-scales.ts";
 import { pictureOfStartingRun, shownBlocks } from "../../../src/renderer/features/lessons/shown-blocks.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { requestScales } from "../../../src/teaching/lesson/progress/try-scales.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 

@@ -2,8 +2,8 @@
 import { afterAll, expect, test } from "vitest";
 import { viewCourse } from "../../../src/main/catalog/course-catalog.ts";
 import { FileSummaries } from "../../../src/main/catalog/file-summaries.ts";
-import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { listLabs } from "../../../src/main/log-queries/labs.ts";
+import { listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { findLabs, listEntries } from "../../../src/renderer/features/start/state/finder.ts";
 import { correctQuery, searchItems } from "../../../src/shared/text/keyword-search.ts";

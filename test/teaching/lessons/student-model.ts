@@ -6,27 +6,27 @@
 
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import { findValidOrder, orderedOperations } from "../../../src/application/lesson/consistency/orders.ts";
-import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
-import type { AnswerInput } from "../../../src/application/lesson/progress/action-log.ts";
-import { type BlockProgress, isRunBlock, isTaskBlock } from "../../../src/application/lesson/progress/progress.ts";
-import { defaultLessonSeed, isSameState } from "../../../src/application/lesson/progress/simulation.ts";
-import { isRight } from "../../../src/application/lesson/questions/verdict.ts";
-import { stableHash } from "../../../src/application/lesson/shuffle.ts";
-import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { makeAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
 import {
 	createPlanCache,
 	type LessonText,
 	lessonsFolder,
 	parseWithLabs,
 	readLessonText,
-} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { chooseMainAction, isAtEnd } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { RunPlayer } from "../../../src/renderer/features/lessons/state/run-player.ts";
 import { parseDelayedCommand } from "../../../src/shared/command/delayed-command.ts";
 import { assert } from "../../../src/shared/errors.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
+import { findValidOrder, orderedOperations } from "../../../src/teaching/lesson/consistency/orders.ts";
+import type { Lesson, LessonBlock } from "../../../src/teaching/lesson/lesson.ts";
+import type { AnswerInput } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { type BlockProgress, isRunBlock, isTaskBlock } from "../../../src/teaching/lesson/progress/progress.ts";
+import { defaultLessonSeed, isSameState } from "../../../src/teaching/lesson/progress/simulation.ts";
+import { isRight } from "../../../src/teaching/lesson/questions/verdict.ts";
+import { stableHash } from "../../../src/teaching/lesson/shuffle.ts";
 import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { trustingTester } from "../../support/teaching/assignment.ts";
 import { LessonTab } from "./lesson-tab.ts";

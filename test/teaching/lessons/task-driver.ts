@@ -3,17 +3,17 @@
  * buttons produce.
  */
 
-import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
-import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
-import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import { type BlockProgress, type StepProgress, stepAt } from "../../../src/application/lesson/progress/progress.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
-import { buildCommandActions } from "../../../src/application/lesson/progress/student-actions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { checkedExpressions, checkStep } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { ParsedLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
+import type { LessonAction } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../src/teaching/lesson/progress/engine.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import { type BlockProgress, type StepProgress, stepAt } from "../../../src/teaching/lesson/progress/progress.ts";
+import { defaultLessonSeed } from "../../../src/teaching/lesson/progress/simulation.ts";
+import { buildCommandActions } from "../../../src/teaching/lesson/progress/student-actions.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());

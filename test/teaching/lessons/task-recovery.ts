@@ -3,21 +3,21 @@
  * reached, so it is independent of the rules that report dead ends.
  */
 
-import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
-import type { Move } from "../../../src/application/lesson/progress/lesson-work.ts";
-import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
+import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { parseDelayedCommand } from "../../../src/shared/command/delayed-command.ts";
+import type { BlockOf } from "../../../src/teaching/lesson/lesson.ts";
+import type { Move } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import type { RunPoint } from "../../../src/teaching/lesson/progress/simulation.ts";
 import {
 	replayTask,
 	scriptToMoves,
 	solutionAt,
 	type TaskAttempt,
-} from "../../../src/application/lesson/progress/tasks.ts";
-import { turnAfter } from "../../../src/application/lesson/progress/turns.ts";
-import { conditionParts } from "../../../src/application/lesson/text/expression-syntax.ts";
-import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { parseDelayedCommand } from "../../../src/shared/command/delayed-command.ts";
+} from "../../../src/teaching/lesson/progress/tasks.ts";
+import { turnAfter } from "../../../src/teaching/lesson/progress/turns.ts";
+import { conditionParts } from "../../../src/teaching/lesson/text/expression-syntax.ts";
 import type { Inputs } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 

@@ -4,8 +4,8 @@
 
 import { describe, expect, test } from "vitest";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, lessonIds } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, lessonIds } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { laptopCommand, waits } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";

@@ -1,12 +1,12 @@
 /** The slider of every built-in `try` block leads to the solution, and does not point at it. */
 import { expect, test } from "vitest";
-import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
-import type { ParameterLimits } from "../../../src/application/lesson/progress/parameter-value.ts";
-import { requestScales } from "../../../src/application/lesson/progress/try-scales.ts";
-import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { readTryScales } from "../../../src/main/lesson-catalog/read-try-scales.ts";
+import { createPlanCache, readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { readTryScales } from "../../../src/main/teaching/lesson-catalog/read-try-scales.ts";
 import { tryStops } from "../../../src/renderer/features/lessons/blocks/try-stops.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { BlockOf } from "../../../src/teaching/lesson/lesson.ts";
+import type { ParameterLimits } from "../../../src/teaching/lesson/progress/parameter-value.ts";
+import { requestScales } from "../../../src/teaching/lesson/progress/try-scales.ts";
 import { pathLessonIds } from "../../support/teaching/lesson-ids.ts";
 
 const trialsMax = 16;

@@ -1,22 +1,22 @@
 /** The lesson check tests each `try` block across its range, and the built-in lessons' advice agrees with the results. */
 
 import { expect, test } from "vitest";
-import type { BlockOf, Lesson } from "../../../src/application/lesson/lesson.ts";
-import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
-import { responsesToTrial } from "../../../src/application/lesson/progress/remarks.ts";
-import { tryValue } from "../../../src/application/lesson/progress/tasks.ts";
-import { expressionsInLesson } from "../../../src/application/lesson/text/expressions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { surveyTries } from "../../../src/engine/lesson/try-survey.ts";
 import { valuesToTry } from "../../../src/engine/lesson/try-values.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
 import {
 	createPlanCache,
 	lessonLabOf,
 	listLessons,
 	readLesson,
-} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { engineContext } from "../../../src/main/run/engine-context.ts";
+} from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { BlockOf, Lesson } from "../../../src/teaching/lesson/lesson.ts";
+import type { ParsedLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
+import { responsesToTrial } from "../../../src/teaching/lesson/progress/remarks.ts";
+import { tryValue } from "../../../src/teaching/lesson/progress/tasks.ts";
+import { expressionsInLesson } from "../../../src/teaching/lesson/text/expressions.ts";
 import { firstSeeds, sample } from "../../support/depth.ts";
 
 const planOf = createPlanCache();

@@ -1,10 +1,10 @@
 /** How much time passes after a command in a task that has `lineTurn`. */
 import { expect, test } from "vitest";
-import { formatsNeededBy } from "../../../src/application/lesson/needed-formats.ts";
-import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { formatsNeededBy } from "../../../src/teaching/lesson/needed-formats.ts";
+import type { ParsedLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 import { laptopCommand } from "./task-cases/task-case.ts";
 import { attemptTask } from "./task-driver.ts";
 

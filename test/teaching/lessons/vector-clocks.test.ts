@@ -1,17 +1,17 @@
 /** The timestamps and the answers about vector clocks, against happened-before as the raw messages define it. */
 import { describe, expect, test } from "vitest";
-import { namedBlocks } from "../../../src/application/lesson/editions/layout.ts";
-import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { causalOrder } from "../../../src/os/logical-clocks/vector.ts";
 import { listStampedWrites, type StampedWrite } from "../../../src/renderer/views/clocks/timeline-notes.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { type DecodedEvent, decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import type { FactEntry } from "../../../src/shared/projection/latest-facts.ts";
+import { namedBlocks } from "../../../src/teaching/lesson/editions/layout.ts";
+import { defaultLessonSeed, type RunPoint } from "../../../src/teaching/lesson/progress/simulation.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { attemptTask } from "./task-driver.ts";
 

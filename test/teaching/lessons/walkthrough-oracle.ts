@@ -1,18 +1,14 @@
 /** Compares the moments of a walkthrough with the raw event log of its run, without the code that found them. */
 
 import { expect } from "vitest";
-import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
-import type {
-	FoundWalkthrough,
-	Mark,
-	WalkthroughBlock,
-} from "../../../src/application/lesson/walkthrough/walkthrough.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { type DecodedEvent, decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
+import type { RunPoint } from "../../../src/teaching/lesson/progress/simulation.ts";
+import type { FoundWalkthrough, Mark, WalkthroughBlock } from "../../../src/teaching/lesson/walkthrough/walkthrough.ts";
 
 function readLog(plan: Plan, point: RunPoint, afterUs: number): ReadonlyMap<number, DecodedEvent> {
 	const events = new Map<number, DecodedEvent>();

@@ -2,19 +2,19 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
-import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
-import { type ResolvedWalkthrough, resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
-import { parseSelector } from "../../../src/application/lesson/walkthrough/selector.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
 import { describeMoment } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { GrammarError } from "../../../src/shared/text/scanner.ts";
+import { deriveProgress } from "../../../src/teaching/lesson/progress/engine.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
+import type { BlockProgress } from "../../../src/teaching/lesson/progress/progress.ts";
+import { type ResolvedWalkthrough, resolveWalkthrough } from "../../../src/teaching/lesson/walkthrough/resolve.ts";
+import { parseSelector } from "../../../src/teaching/lesson/walkthrough/selector.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { makeTestAssignment, withoutSources } from "../../support/teaching/assignment.ts";
 import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";

@@ -1,14 +1,12 @@
 /** Every walkthrough of the built-in lessons, over several seeds: against the event log, and as it is drawn. */
 
 import { expect, test } from "vitest";
-import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
-import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
 import { type Box, boxAround, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import { placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
 import { layOutWalkthrough } from "../../../src/drawing/topology/story/walkthrough-layout.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
-import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { createPlanCache, readLesson } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { captionsOfView } from "../../../src/os/profiles.ts";
 import {
 	describeMoment,
@@ -17,6 +15,8 @@ import {
 } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { assert } from "../../../src/shared/errors.ts";
+import { defaultLessonSeed } from "../../../src/teaching/lesson/progress/simulation.ts";
+import { resolveWalkthrough } from "../../../src/teaching/lesson/walkthrough/resolve.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { pathLessonIds } from "../../support/teaching/lesson-ids.ts";
 import { expectTrueWalkthrough, type WalkedRun } from "./walkthrough-oracle.ts";

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSy
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import type { MarkFlags } from "../../../src/main/cli/marking/mark-command.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { leaveUnclosed } from "../../support/sessions/unclosed-session.ts";
 import { testNeeding } from "../../support/system-needs.ts";

@@ -1,7 +1,7 @@
 /** Feedback has the answers only when nobody can hand in any more, or when the teacher has released them. */
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { readBackup } from "../../../src/application/marking/merge/backup.ts";
+import { readBackup } from "../../../src/teaching/marking/merge/backup.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { buildHandIn, Course, key, moodlePath } from "./course.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { questionsOf, withoutAnswers } from "../../../src/application/assignment/questions.ts";
-import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
+import { correctKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
+import { questionsOf, withoutAnswers } from "../../../src/teaching/assignment/questions.ts";
 import { buildHandIn, Course, key } from "./course.ts";
 
 test("an invalid command in an answer sheet is rejected, and the error names the task", () => {

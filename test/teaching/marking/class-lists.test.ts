@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { strToU8, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
-import { readClassList } from "../../../src/application/marking/class-list.ts";
-import { StudentDirectory } from "../../../src/application/marking/directory.ts";
-import type { Upload } from "../../../src/application/marking/uploads.ts";
-import { parseClassList } from "../../../src/main/marking/class-list-file.ts";
+import { parseClassList } from "../../../src/main/teaching/marking/class-list-file.ts";
+import { readClassList } from "../../../src/teaching/marking/class-list.ts";
+import { StudentDirectory } from "../../../src/teaching/marking/directory.ts";
+import type { Upload } from "../../../src/teaching/marking/uploads.ts";
 import { buildHandIn, Course, moodlePath } from "./course.ts";
 import { buildWorkbook, listRows, textCell } from "./workbooks.ts";
 

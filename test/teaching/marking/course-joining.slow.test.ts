@@ -1,9 +1,9 @@
 /** A marked assignment that joins a course takes over its late rule, but only once the teacher has seen the effect. */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { ClassEffect } from "../../../src/contract/term-calls.ts";
-import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
-import { editClass } from "../../../src/main/course/course-classes.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { editClass } from "../../../src/main/teaching/course/course-classes.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import { deriveClassResults } from "../../../src/teaching/marking/class-results.ts";
 import { createHandIn, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { CourseAuthor } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -7,10 +7,10 @@ import { dirname, join } from "node:path";
 import type { WriteStream } from "node:tty";
 import { parse } from "csv-parse/sync";
 import { onTestFinished } from "vitest";
-import { shortDigest } from "../../../src/application/marking/uploads.ts";
-import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { type MarkFlags, markCommand, type PoolFactory } from "../../../src/main/cli/marking/mark-command.ts";
 import { Terminal } from "../../../src/main/cli/terminal.ts";
+import { workerTasks } from "../../../src/main/teaching/assignment/worker-tasks.ts";
+import { shortDigest } from "../../../src/teaching/marking/uploads.ts";
 import { createHandIn, goodAnswers, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 

@@ -1,15 +1,15 @@
 /** Criteria with points in the lesson, and criteria that change after answers were ticked. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { originalCriteriaOf, withCriteriaPoints } from "../../../src/application/assignment/key-criteria.ts";
-import { assignCases } from "../../../src/application/assignment/student.ts";
-import { stableHash } from "../../../src/application/lesson/shuffle.ts";
-import { editMark, type Mark } from "../../../src/application/marking/attempts.ts";
-import { decideCriterionText } from "../../../src/application/marking/criteria.ts";
-import { withDeadline } from "../../../src/application/marking/key-correction.ts";
-import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
+import { ClassMarking } from "../../../src/main/teaching/marking/class-marking.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { originalCriteriaOf, withCriteriaPoints } from "../../../src/teaching/assignment/key-criteria.ts";
+import { assignCases } from "../../../src/teaching/assignment/student.ts";
+import { stableHash } from "../../../src/teaching/lesson/shuffle.ts";
+import { editMark, type Mark } from "../../../src/teaching/marking/attempts.ts";
+import { decideCriterionText } from "../../../src/teaching/marking/criteria.ts";
+import { withDeadline } from "../../../src/teaching/marking/key-correction.ts";
 import {
 	lessonWithoutTask,
 	makeTestAssignment,

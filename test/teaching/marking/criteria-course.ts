@@ -1,7 +1,7 @@
 /** Test fixture: an assignment whose written question has three criteria and 2 points, and three hand-ins. */
 import { readFileSync } from "node:fs";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import type { Lesson, LessonBlock } from "../../../src/teaching/lesson/lesson.ts";
 import { createHandIn, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { moodlePath } from "./course.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { stableHash } from "../../../src/application/lesson/shuffle.ts";
-import { formatTicks, parseTicks, selectTicks } from "../../../src/application/marking/criteria.ts";
 import { Database } from "../../../src/main/database/database.ts";
-import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
+import { correctKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
+import { stableHash } from "../../../src/teaching/lesson/shuffle.ts";
+import { formatTicks, parseTicks, selectTicks } from "../../../src/teaching/marking/criteria.ts";
 import { Course, worksheetHeader } from "./course.ts";
 import { criteriaHandIns, criteriaKey } from "./criteria-course.ts";
 

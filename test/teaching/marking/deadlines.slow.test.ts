@@ -1,8 +1,8 @@
 /** Lateness, extensions and several attempts. By default a hand-in earns 4 of 10 points; a weak one earns 2. */
 import { zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
-import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import { deriveClassResults } from "../../../src/teaching/marking/class-results.ts";
 import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
 
 const strong = (id: number): Uint8Array => buildHandIn(`Student ${id}`);

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import readXlsxFile from "read-excel-file/node";
 import { expect, test } from "vitest";
-import { formatWorkbook } from "../../../src/main/marking/workbook.ts";
+import { formatWorkbook } from "../../../src/main/teaching/marking/workbook.ts";
 import { buildHandIn, Course, moodlePath, pool } from "./course.ts";
 import { awkwardTexts } from "./workbooks.ts";
 

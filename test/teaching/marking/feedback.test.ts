@@ -1,10 +1,10 @@
 /** What students read: feedback pages and their names, Moodle's comments and Gradescope's results. */
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { explainUnmarked } from "../../../src/application/marking/feedback-text.ts";
-import { answerDigest } from "../../../src/application/marking/uploads.ts";
 import { assignmentStrings } from "../../../src/renderer/features/assignments/strings.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
+import { explainUnmarked } from "../../../src/teaching/marking/feedback-text.ts";
+import { answerDigest } from "../../../src/teaching/marking/uploads.ts";
 import { createHandIn, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { gradescopeSchema } from "../../support/teaching/gradebook-readers.ts";
 import { buildHandIn, Course, moodlePath, pool, worksheetHeader } from "./course.ts";

@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { parseUploader } from "../../../src/application/marking/platform-names.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
+import { parseUploader } from "../../../src/teaching/marking/platform-names.ts";
 import { buildHandIn, Course, moodlePath, pool } from "./course.ts";
 
 const sampleHandIn = buildHandIn("Student 1");

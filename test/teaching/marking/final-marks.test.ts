@@ -1,15 +1,15 @@
 /** An update of Quorate changes no saved mark. Here, the updated version cannot repeat any run of the lab `ping`. */
 import { globSync, rmSync } from "node:fs";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { correctKey } from "../../../src/application/marking/key-correction.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
-import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
-import type { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { SavedResults } from "../../../src/main/marking/saved-results.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { markHandIn } from "../../../src/main/teaching/assignment/mark-hand-in.ts";
+import type { workerTasks } from "../../../src/main/teaching/assignment/worker-tasks.ts";
+import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import { SavedResults } from "../../../src/main/teaching/marking/saved-results.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
 import { updateEchoService } from "../../support/kernel/other-version.ts";
 import { pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { plan } from "../../support/teaching/corrections.ts";

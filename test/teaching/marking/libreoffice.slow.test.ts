@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { formatWorkbook } from "../../../src/main/marking/workbook.ts";
+import { formatWorkbook } from "../../../src/main/teaching/marking/workbook.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { hasProgram } from "../../support/other-programs.ts";
 import { buildHandIn, Course } from "./course.ts";

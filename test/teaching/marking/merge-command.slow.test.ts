@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { readBackup } from "../../../src/application/marking/merge/backup.ts";
+import { readBackup } from "../../../src/teaching/marking/merge/backup.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { Marker } from "../../support/teaching/marker.ts";

@@ -1,10 +1,10 @@
 /** A lecturer and an assistant exchange backups. Each hand-in has 4 automatic points, and a text with three criteria. */
 import { afterAll, expect, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
-import { contentIdOf } from "../../../src/application/lesson/editions/layout.ts";
-import { readClassList } from "../../../src/application/marking/class-list.ts";
-import { decideCriterionText } from "../../../src/application/marking/criteria.ts";
-import { correctKey } from "../../../src/application/marking/key-correction.ts";
+import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";
+import { contentIdOf } from "../../../src/teaching/lesson/editions/layout.ts";
+import { readClassList } from "../../../src/teaching/marking/class-list.ts";
+import { decideCriterionText } from "../../../src/teaching/marking/criteria.ts";
+import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
 import { listConflicts, Marker } from "../../support/teaching/marker.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { criteriaHandIns, criteriaKey } from "./criteria-course.ts";

@@ -6,7 +6,7 @@
 import { globSync, readFileSync, rmSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
+import { correctKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
 import { Course, pool } from "./course.ts";
 
 function openClass(): Course {

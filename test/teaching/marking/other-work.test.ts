@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { ProgressDatabase } from "../../../src/main/progress/progress-database.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import { ProgressDatabase } from "../../../src/main/teaching/progress/progress-database.ts";
 import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
 
 const assignment = key.assignment.id;

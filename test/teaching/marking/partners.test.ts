@@ -1,6 +1,6 @@
 /** Who gets the points of a hand-in. By default a hand-in earns 4 of 10 points; a weak one earns 2. */
 import { describe, expect, test } from "vitest";
-import { exceedsGroupSize } from "../../../src/application/assignment/student.ts";
+import { exceedsGroupSize } from "../../../src/teaching/assignment/student.ts";
 import { buildHandIn, Course, keyWithGroupSize, moodlePath } from "./course.ts";
 
 const weak = { who: "1" };

@@ -1,7 +1,7 @@
 /** An override returns for review when the automatic result behind it changes. The sample hand-in earns 2 of 10. */
 import { expect, test } from "vitest";
-import type { KeyCorrection } from "../../../src/application/marking/key-correction.ts";
-import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
+import { correctKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
+import type { KeyCorrection } from "../../../src/teaching/marking/key-correction.ts";
 import { buildHandIn, Course, moodlePath, pool } from "./course.ts";
 
 const path = moodlePath("Student 1", 1);

@@ -1,7 +1,7 @@
 /** The runs of a hand-in that the teacher opens while marking. */
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
 import { openKey, testLab } from "../../support/hosts/lab-window.ts";
 import { SharedComputer } from "../progress/shared-computer.ts";
 import { pool } from "./course.ts";

@@ -10,10 +10,10 @@
 import { readFileSync, rmSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { keepOriginalCriteria } from "../../../src/application/assignment/key-criteria.ts";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { Database } from "../../../src/main/database/database.ts";
-import { correctKeyFile, readKeyFile } from "../../../src/main/marking/key-file.ts";
+import { correctKeyFile, readKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
+import { keepOriginalCriteria } from "../../../src/teaching/assignment/key-criteria.ts";
+import { questionsOf } from "../../../src/teaching/assignment/questions.ts";
 import { Course } from "./course.ts";
 import { withCriteria } from "./criteria-course.ts";
 

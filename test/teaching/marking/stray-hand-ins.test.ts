@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { planStrayExclusions } from "../../../src/application/marking/stray-hand-ins.ts";
+import { planStrayExclusions } from "../../../src/teaching/marking/stray-hand-ins.ts";
 import { createHandIn, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { Marker } from "../../support/teaching/marker.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -1,6 +1,6 @@
 /** A spreadsheet's plain CSV has its computer's code page, which the file does not name. */
 import { expect, test } from "vitest";
-import { parseClassList } from "../../../src/main/marking/class-list-file.ts";
+import { parseClassList } from "../../../src/main/teaching/marking/class-list-file.ts";
 import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
 function encode(text: string, codePage: string): Uint8Array {

@@ -1,8 +1,8 @@
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { stableHash } from "../../../src/application/lesson/shuffle.ts";
-import { parseClassList } from "../../../src/main/marking/class-list-file.ts";
-import { formatCsvTable, parseTable } from "../../../src/main/marking/tables.ts";
+import { parseClassList } from "../../../src/main/teaching/marking/class-list-file.ts";
+import { formatCsvTable, parseTable } from "../../../src/main/teaching/marking/tables.ts";
+import { stableHash } from "../../../src/teaching/lesson/shuffle.ts";
 import { buildHandIn, Course } from "./course.ts";
 
 /** The parser would refuse the second row, so an error about the size shows that it never ran. */

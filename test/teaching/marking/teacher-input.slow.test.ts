@@ -3,11 +3,16 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { unzipSync, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
-import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
-import { emptyMark, type MarkValue } from "../../../src/application/marking/records.ts";
-import { correctKeyFile, readKeyFile } from "../../../src/main/marking/key-file.ts";
-import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { escapeCustomCell, escapeFormulaCell, escapeTextCell, unescapeCell } from "../../../src/main/marking/tables.ts";
+import { correctKeyFile, readKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
+import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
+import {
+	escapeCustomCell,
+	escapeFormulaCell,
+	escapeTextCell,
+	unescapeCell,
+} from "../../../src/main/teaching/marking/tables.ts";
+import { deriveClassResults } from "../../../src/teaching/marking/class-results.ts";
+import { emptyMark, type MarkValue } from "../../../src/teaching/marking/records.ts";
 import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
 
 const sampleHandIn = buildHandIn("Student 1");

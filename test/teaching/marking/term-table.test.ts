@@ -1,18 +1,18 @@
 /** A course's table of marks, against a model that knows each student's work and shares no code with the marking. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
-import { editMark } from "../../../src/application/marking/attempts.ts";
-import { readClassList } from "../../../src/application/marking/class-list.ts";
-import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
-import { inheritClass, inheritsNothing, withInherited } from "../../../src/application/marking/course-class.ts";
-import { withBasis } from "../../../src/application/marking/overrides.ts";
-import { parseUploader } from "../../../src/application/marking/platform-names.ts";
-import type { Decision, MarkingRecords, Roster, SharedList } from "../../../src/application/marking/records.ts";
-import { termSheet } from "../../../src/application/marking/term-sheet.ts";
-import { pairStudents } from "../../../src/application/marking/term-students.ts";
-import { deriveTermTable, type TermAssignment } from "../../../src/application/marking/term-table.ts";
-import { shortDigest } from "../../../src/application/marking/uploads.ts";
+import type { MarkedHandIn } from "../../../src/teaching/assignment/marked-hand-in.ts";
+import { editMark } from "../../../src/teaching/marking/attempts.ts";
+import { readClassList } from "../../../src/teaching/marking/class-list.ts";
+import { deriveClassResults } from "../../../src/teaching/marking/class-results.ts";
+import { inheritClass, inheritsNothing, withInherited } from "../../../src/teaching/marking/course-class.ts";
+import { withBasis } from "../../../src/teaching/marking/overrides.ts";
+import { parseUploader } from "../../../src/teaching/marking/platform-names.ts";
+import type { Decision, MarkingRecords, Roster, SharedList } from "../../../src/teaching/marking/records.ts";
+import { termSheet } from "../../../src/teaching/marking/term-sheet.ts";
+import { pairStudents } from "../../../src/teaching/marking/term-students.ts";
+import { deriveTermTable, type TermAssignment } from "../../../src/teaching/marking/term-table.ts";
+import { shortDigest } from "../../../src/teaching/marking/uploads.ts";
 import { seedCount } from "../../support/depth.ts";
 
 /** Two have the same name. The last one is not on the course's list. */

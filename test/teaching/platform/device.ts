@@ -1,11 +1,11 @@
 /** A student's browser on a learning platform: the window's controllers on a real progress database, without threads. */
 import { type CallName, calls } from "../../../src/contract/calls.ts";
 import type { LabClient } from "../../../src/contract/client.ts";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
-import { launch, type ScormApi } from "../../../src/application/platform/scorm.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import { type PlatformState, PlatformSync } from "../../../src/renderer/features/platform/state/platform-sync.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { launch, type ScormApi } from "../../../src/teaching/platform/scorm.ts";
 import { Computer } from "../progress/fixtures.ts";
 import type { Connection } from "./fake-platform.ts";
 

@@ -3,7 +3,7 @@
  * Options add that of other players. It shares no code with the product.
  */
 import { strFromU8, unzipSync } from "fflate";
-import type { ScormApi } from "../../../src/application/platform/scorm.ts";
+import type { ScormApi } from "../../../src/teaching/platform/scorm.ts";
 
 type Values = Map<string, string>;
 

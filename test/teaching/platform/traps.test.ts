@@ -4,8 +4,8 @@ import { join } from "node:path";
 // @ts-expect-error The package's types declare a default export, but its code has only this one.
 import { Scorm2004API } from "scorm-again/scorm2004";
 import { expect, test } from "vitest";
-import { launch } from "../../../src/application/platform/scorm.ts";
 import { findWarning } from "../../../src/renderer/app/platform.ts";
+import { launch } from "../../../src/teaching/platform/scorm.ts";
 import { copyFolder } from "../../support/copy-folder.ts";
 import { answer, Computer } from "../progress/fixtures.ts";
 import { Device } from "./device.ts";

@@ -4,14 +4,14 @@
  */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Course, courseJson } from "../../../src/application/course/course.ts";
-import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
-import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import type { Lesson } from "../../../src/application/lesson/lesson.ts";
 import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";
-import { scormPackage } from "../../../src/main/course/scorm-package.ts";
 import { replaceFileSync } from "../../../src/main/files/atomic-file.ts";
+import { scormPackage } from "../../../src/main/teaching/course/scorm-package.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { type Course, courseJson } from "../../../src/teaching/course/course.ts";
+import { stampActions } from "../../../src/teaching/lesson/editions/layout.ts";
+import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
+import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { CourseAuthor } from "../../support/teaching/course.ts";
 import { answer, temporaryFolder } from "../progress/fixtures.ts";

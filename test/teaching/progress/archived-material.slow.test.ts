@@ -1,10 +1,10 @@
 /** An archive brings the assignments and courses that its learner has begun to another computer. */
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { readAssignment } from "../../../src/application/assignment/assignment.ts";
-import { courseJson } from "../../../src/application/course/course.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { readAssignment } from "../../../src/teaching/assignment/assignment.ts";
+import { courseJson } from "../../../src/teaching/course/course.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { SharedComputer } from "./shared-computer.ts";

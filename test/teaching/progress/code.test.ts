@@ -1,10 +1,10 @@
 /** Tests how the code of programs is compacted in a log, and carried by a progress file. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { codeDigest } from "../../../src/application/lesson/exercise.ts";
-import { type LessonAction, logLimits } from "../../../src/application/lesson/progress/action-log.ts";
-import { appendActions, type LogEntry, mergeEntries } from "../../../src/main/progress/log-entries.ts";
+import { appendActions, type LogEntry, mergeEntries } from "../../../src/main/teaching/progress/log-entries.ts";
 import { listVersions } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
+import { codeDigest } from "../../../src/teaching/lesson/exercise.ts";
+import { type LessonAction, logLimits } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { Computer, computerWithAda } from "./fixtures.ts";
 
 const code = (text: string): LessonAction => ({ kind: "code", block: "counter", text });

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
-import { ProgressStore } from "../../../src/main/progress/progress-store.ts";
+import { ProgressStore } from "../../../src/main/teaching/progress/progress-store.ts";
 import { answer, Computer, computerWithAda, draft, newWriter } from "./fixtures.ts";
 
 function execute(path: string, sql: string): void {

@@ -1,8 +1,8 @@
 /** A finished exercise is not listed as done while its code fails the test. */
 import { expect, test } from "vitest";
-import { codeDigest } from "../../../src/application/lesson/exercise.ts";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
+import { codeDigest } from "../../../src/teaching/lesson/exercise.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
 import { computerWithAda } from "./fixtures.ts";
 
 const block = "counter";

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import type { LearnerView } from "../../../src/contract/progress-calls.ts";
-import type { ActionLog, ActionOf } from "../../../src/application/lesson/progress/action-log.ts";
-import { ProgressStore } from "../../../src/main/progress/progress-store.ts";
-import { ProgressTransfer } from "../../../src/main/progress/progress-transfer.ts";
+import { ProgressStore } from "../../../src/main/teaching/progress/progress-store.ts";
+import { ProgressTransfer } from "../../../src/main/teaching/progress/progress-transfer.ts";
+import type { ActionLog, ActionOf } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { copyFolder } from "../../support/copy-folder.ts";
 
 export const samplePath = (name: string): string => join(import.meta.dirname, "../../fixtures/progress/format-1", name);

@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
 import { CodeCopies } from "../../../src/main/lab-service/progress/code-copies.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
 import { Computer, computerWithAda, newWriter } from "./fixtures.ts";
 
 const block = "counter";

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { findKnownStudents, hasWork, searchLearners } from "../../../src/application/learner/learner-names.ts";
+import { findKnownStudents, hasWork, searchLearners } from "../../../src/contract/learner-names.ts";
 import { continueWithFile } from "../../../src/renderer/app/continue-with-file.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";

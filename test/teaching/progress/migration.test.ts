@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
+import { foldLog } from "../../../src/teaching/lesson/progress/lesson-work.ts";
 import { answer, Computer, copySampleLibrary, samplePath } from "./fixtures.ts";
 
 const pairId = "9c0f376a69fe80f151022f31775b93fa";

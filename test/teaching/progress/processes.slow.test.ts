@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { watch } from "node:fs";
 import { afterEach, describe, expect, test } from "vitest";
-import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { Database } from "../../../src/main/database/database.ts";
+import type { ActionLog } from "../../../src/teaching/lesson/progress/action-log.ts";
 import { type HostProcess, killHosts, startHost } from "../../support/hosts/web-host-process.ts";
 import { answer, computerWithAda, copySampleLibrary, newWriter, temporaryFolder } from "./fixtures.ts";
 

@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import { type Assignment, readAssignment } from "../../../src/application/assignment/assignment.ts";
 import type { LabClient } from "../../../src/contract/client.ts";
 import { type PushName, pushes } from "../../../src/contract/pushes.ts";
 import { loadHandIn } from "../../../src/renderer/features/assignments/state/hand-in-content.ts";
 import type { Learner, Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { type Assignment, readAssignment } from "../../../src/teaching/assignment/assignment.ts";
 import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { LessonTab } from "../lessons/lesson-tab.ts";
 

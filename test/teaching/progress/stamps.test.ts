@@ -1,8 +1,8 @@
 /** Progress files whose actions have stamps. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
+import { readLessonWithHistory } from "../../../src/main/teaching/lesson-catalog/lesson-history.ts";
+import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
 import { Computer } from "./fixtures.ts";
 
 test("a file of format 6 opens with its step and answer, and is written as it was", () => {

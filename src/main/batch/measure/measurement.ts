@@ -1,13 +1,5 @@
 /** A sweep that answers a question: which questions fit a lab, and the setup and the runs of one. */
 import { LRUCache } from "lru-cache";
-import {
-	type OfferedQuestion,
-	type Question,
-	type QuestionKind,
-	questionMeasures,
-} from "../../../shared/batch/question.ts";
-import type { SweepLayout, SweepRow } from "../../../shared/batch/sweep-row.ts";
-import { runAt, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { builtInCheck } from "../../../core/checks/program-errors.ts";
 import type { Kernel } from "../../../core/kernel.ts";
@@ -16,6 +8,14 @@ import { compile, type LabText } from "../../../engine/run/lab-text.ts";
 import { sweepRowOf } from "../../../engine/sweep/sweep-run.ts";
 import type { CompiledCombination, SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { registry } from "../../../os/registry.ts";
+import {
+	type OfferedQuestion,
+	type Question,
+	type QuestionKind,
+	questionMeasures,
+} from "../../../shared/batch/question.ts";
+import type { SweepLayout, SweepRow } from "../../../shared/batch/sweep-row.ts";
+import { runAt, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import { nullOnError, QuorateError, required } from "../../../shared/errors.ts";
 import type { LabOverrides } from "../../../shared/lab/compile.ts";
 import { usPerSecond } from "../../../shared/units.ts";

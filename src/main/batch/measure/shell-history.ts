@@ -1,7 +1,8 @@
 /** Reads from a session which lines of its Unix shell can be measured, and which lines have made its files. */
-import type { ShellLine } from "../../../shared/batch/question.ts";
+
 import { changeBegun } from "../../../os/files/fact-names.ts";
 import { hasRunTasks, isLineStart, lineTyped } from "../../../os/shell/fact-names.ts";
+import type { ShellLine } from "../../../shared/batch/question.ts";
 import { savedFileName } from "../../../shared/command/saved-file.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { type FactValue, isMalformedFact } from "../../../shared/fact.ts";

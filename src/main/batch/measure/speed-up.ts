@@ -1,11 +1,12 @@
 /** Measures the time of a shell's line. All machines keep storing blocks, and only some offer their cores. */
-import { type MeasureName, questionLimits } from "../../../shared/batch/question.ts";
+
 import { readBlocksConfig } from "../../../os/files/config.ts";
 import { changeBegun } from "../../../os/files/fact-names.ts";
 import { readWorkerConfig } from "../../../os/jobs/config.ts";
 import { coreUsed, jobRecorded } from "../../../os/jobs/fact-names.ts";
 import { pythonProgram } from "../../../os/jobs/records.ts";
 import { isLineStart, lineTyped } from "../../../os/shell/fact-names.ts";
+import { type MeasureName, questionLimits } from "../../../shared/batch/question.ts";
 import { decode } from "../../../shared/codec.ts";
 import { formatAttachmentClause } from "../../../shared/command/attachment-clause.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";

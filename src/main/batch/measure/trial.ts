@@ -3,10 +3,10 @@
  * the checks, and with a variant that holds all changes. So the window can open a trial like any other run.
  */
 import { stringify } from "yaml";
-import type { MeasureName, OfferedQuestion, QuestionKind, QuestionOf } from "../../../shared/batch/question.ts";
 import type { EventObserver } from "../../../core/log-sink.ts";
 import { compile, type LabText } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
+import type { MeasureName, OfferedQuestion, QuestionKind, QuestionOf } from "../../../shared/batch/question.ts";
 import { asMap, type PlainMap, type PlainValue } from "../../../shared/encoding/plain-value.ts";
 import { required } from "../../../shared/errors.ts";
 import { hasCardValues } from "../../../shared/lab/card-section.ts";

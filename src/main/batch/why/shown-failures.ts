@@ -1,18 +1,13 @@
 /** `quorate why` for the window: explains what is wrong at one time of a run, which may still be going on. */
 
 import { availableParallelism, getPriority, setPriority } from "node:os";
-import {
-	blamedFaults,
-	type ExplainedFault,
-	type Explanation,
-	type Remedy,
-} from "../../../shared/batch/explanation.ts";
 import type { CausesView, FailureCauses, Symptoms } from "../../../contract/cause-calls.ts";
 import { toHex } from "../../../core/digest.ts";
 import { proofOf } from "../../../engine/why/failure-story.ts";
 import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { experimentEndUs } from "../../../engine/why/saved-run.ts";
 import { registry, serviceTables } from "../../../os/registry.ts";
+import { blamedFaults, type ExplainedFault, type Explanation, type Remedy } from "../../../shared/batch/explanation.ts";
 import { runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { changedPartNames } from "../../run/parts.ts";

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Command } from "commander";
-import { type Part, parsePart } from "../../../shared/batch/part.ts";
 import { type RunLimits, runLimitsDefault } from "../../../engine/run/headless-run.ts";
+import { type Part, parsePart } from "../../../shared/batch/part.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { statIfExists } from "../../files/stat.ts";
 import { withInterruptSignal } from "../interrupts.ts";

@@ -1,4 +1,8 @@
 /** `quorate measure`: answers one of Measure's questions for a lab, or for the run of a session. Thread: main. */
+
+import type { LabText } from "../../../engine/run/lab-text.ts";
+import { recoverOverrides } from "../../../engine/run/recover-overrides.ts";
+import { serviceTables } from "../../../os/registry.ts";
 import {
 	type OfferedQuestion,
 	parseCounts,
@@ -7,9 +11,6 @@ import {
 	type QuestionKind,
 	questionLimits,
 } from "../../../shared/batch/question.ts";
-import type { LabText } from "../../../engine/run/lab-text.ts";
-import { recoverOverrides } from "../../../engine/run/recover-overrides.ts";
-import { serviceTables } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { ScenarioAttachments } from "../../../shared/lab/scenario-attachments.ts";
 import { attachFiles, detachFiles } from "../../../shared/program/attached-files.ts";

@@ -2,9 +2,9 @@
 
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { type Part, partSize, wholeBatch } from "../../../shared/batch/part.ts";
 import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
-import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { describeLab } from "../../../shared/lab/compile.ts";
 import { pluralise } from "../../../shared/plural.ts";

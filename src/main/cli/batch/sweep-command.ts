@@ -1,10 +1,10 @@
 /** `quorate sweep`: runs a lab for many seeds and parameter values, and writes a row for each run. Thread: main. */
 
+import { prepareSweep, type SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { indexInBatch, type Part, partSize, wholeBatch } from "../../../shared/batch/part.ts";
 import { type SweepRow, sweepRow } from "../../../shared/batch/sweep-row.ts";
 import { combinationCount, runCount, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import { SweepSummary } from "../../../shared/batch/sweep-summary.ts";
-import { prepareSweep, type SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../../batch/identity.ts";

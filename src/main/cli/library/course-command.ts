@@ -1,20 +1,20 @@
 /** `quorate course`: checks a course file, lists its material, and saves it as a web page or a SCORM package. */
 
-import { formatDeadline } from "../../../application/assignment/deadline.ts";
-import { type Course, contentOf } from "../../../application/course/course.ts";
-import type { CourseFinding } from "../../../application/course/course-review.ts";
-import { checkSavedLesson } from "../../../application/course/lesson-findings.ts";
-import { platformAdvice, platformSettings } from "../../../application/course/platform-setup.ts";
 import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { formatDeadline } from "../../../teaching/assignment/deadline.ts";
+import { type Course, contentOf } from "../../../teaching/course/course.ts";
+import type { CourseFinding } from "../../../teaching/course/course-review.ts";
+import { checkSavedLesson } from "../../../teaching/course/lesson-findings.ts";
+import { platformAdvice, platformSettings } from "../../../teaching/course/platform-setup.ts";
 import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import { describeFileProblem } from "../../catalog/catalog-folders.ts";
 import { readCourseFile, viewCourse } from "../../catalog/course-catalog.ts";
-import { makeCourseDownload, reviewCoursePage } from "../../course/course-page.ts";
-import { isBuiltIn, review } from "../../course/make-course.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
+import { makeCourseDownload, reviewCoursePage } from "../../teaching/course/course-page.ts";
+import { isBuiltIn, review } from "../../teaching/course/make-course.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { printable } from "../format.ts";

@@ -2,11 +2,10 @@
 
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import type { LabText } from "../../../engine/run/lab-text.ts";
 import { checkLab } from "../../../lab-editor/advice/check-lab.ts";
 import type { LabProblem } from "../../../lab-editor/model.ts";
 import { labTemplates, newLabText } from "../../../lab-editor/palette/templates.ts";
-import { guideFile } from "../../../shared/session/session.ts";
-import type { LabText } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { labFormatPage } from "../../../shared/lab/problems.ts";
@@ -15,6 +14,7 @@ import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { attachFiles, detachFiles } from "../../../shared/program/attached-files.ts";
 import { languageOf } from "../../../shared/program/language.ts";
 import { diskPathOf, isPythonPath, isScriptPath } from "../../../shared/program/source-path.ts";
+import { guideFile } from "../../../shared/session/session.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { labFile, readLab, resolveLabName } from "../../catalog/lab-catalog.ts";
 import { makeFolderSync } from "../../files/durable-folder.ts";

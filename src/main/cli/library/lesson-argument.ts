@@ -1,5 +1,9 @@
 /** Reads the lesson that a command names. */
-import { type LessonText, readNamedLessonText, takenLessonNameWarnings } from "../../lesson-catalog/lesson-catalog.ts";
+import {
+	type LessonText,
+	readNamedLessonText,
+	takenLessonNameWarnings,
+} from "../../teaching/lesson-catalog/lesson-catalog.ts";
 import { type LibraryFlag, libraryOf } from "../library-flag.ts";
 import type { Terminal } from "../terminal.ts";
 

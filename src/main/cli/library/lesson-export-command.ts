@@ -1,12 +1,17 @@
 /** `quorate lessons --format`: exports teacher pages or LMS question banks to a file or standard output. */
 
-import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
-import { formatWarnings, type ParsedLesson } from "../../../application/lesson/parsing/parse-lesson.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { lessonFormatInfo, lessonFormats } from "../../../teaching/lesson/lesson-formats.ts";
+import { formatWarnings, type ParsedLesson } from "../../../teaching/lesson/parsing/parse-lesson.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
-import { type LessonText, listLessons, parseWithLabs, readLesson } from "../../lesson-catalog/lesson-catalog.ts";
-import { exportLessons } from "../../lesson-export/export-lessons.ts";
+import {
+	type LessonText,
+	listLessons,
+	parseWithLabs,
+	readLesson,
+} from "../../teaching/lesson-catalog/lesson-catalog.ts";
+import { exportLessons } from "../../teaching/lesson-export/export-lessons.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import type { LibraryFlag } from "../library-flag.ts";
 import { rejectBinaryOnTerminal, requireNoOverwrite } from "../output-file.ts";

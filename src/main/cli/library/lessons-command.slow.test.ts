@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import type { WriteStream } from "node:tty";
 import { afterAll, expect, test } from "vitest";
-import { lessonsFolder } from "../../lesson-catalog/lesson-catalog.ts";
+import { lessonsFolder } from "../../teaching/lesson-catalog/lesson-catalog.ts";
 import { exitCodes } from "../exit-codes.ts";
 import { Terminal } from "../terminal.ts";
 import { type LessonsFlags, lessonsCommand } from "./lessons-command.ts";

@@ -1,19 +1,24 @@
 /** `quorate lessons`: lists the lessons, or checks a lesson's claims against its runs. */
 
-import { isDesign, languageBlocks, programBlocksOf } from "../../../application/lesson/exercise.ts";
-import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
-import { formatWarnings } from "../../../application/lesson/parsing/parse-lesson.ts";
-import { defaultLessonSeed } from "../../../application/lesson/progress/simulation.ts";
-import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { type Finding, walkLesson } from "../../../engine/lesson/lesson-walk.ts";
 import { surveyTries } from "../../../engine/lesson/try-survey.ts";
 import { checkExercises } from "../../../engine/program-test/program-tests.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { languageOf } from "../../../shared/program/language.ts";
+import { isDesign, languageBlocks, programBlocksOf } from "../../../teaching/lesson/exercise.ts";
+import { lessonFormatInfo, lessonFormats } from "../../../teaching/lesson/lesson-formats.ts";
+import { formatWarnings } from "../../../teaching/lesson/parsing/parse-lesson.ts";
+import { defaultLessonSeed } from "../../../teaching/lesson/progress/simulation.ts";
+import { requiredStepCount } from "../../../teaching/lesson/step-count.ts";
 import { requireAnswersOn } from "../../catalog/answer-policy.ts";
-import { createPlanCache, lessonLabOf, listLessons, parseWithLabs } from "../../lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../run/engine-context.ts";
+import {
+	createPlanCache,
+	lessonLabOf,
+	listLessons,
+	parseWithLabs,
+} from "../../teaching/lesson-catalog/lesson-catalog.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";

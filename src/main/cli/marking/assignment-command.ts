@@ -3,42 +3,28 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { type AssignmentKey, assignmentLimits } from "../../../application/assignment/assignment.ts";
-import { describeChanges } from "../../../application/assignment/correction/change-text.ts";
-import { formatDeadline, parseDeadline } from "../../../application/assignment/deadline.ts";
+import { LessonSimulator } from "../../../engine/lesson/lesson-simulator.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import { type AssignmentKey, assignmentLimits } from "../../../teaching/assignment/assignment.ts";
+import { describeChanges } from "../../../teaching/assignment/correction/change-text.ts";
+import { formatDeadline, parseDeadline } from "../../../teaching/assignment/deadline.ts";
 import {
 	type HandInHeader,
 	handInEditionOf,
 	handInFileName,
 	studentSchema,
-} from "../../../application/assignment/hand-in.ts";
-import { questionsOf } from "../../../application/assignment/questions.ts";
+} from "../../../teaching/assignment/hand-in.ts";
+import { questionsOf } from "../../../teaching/assignment/questions.ts";
 import {
 	assignCases,
 	describeGroupSize,
 	exceedsGroupSize,
 	fullNamesIn,
 	identityOf,
-} from "../../../application/assignment/student.ts";
-import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
-import { lessonIdFor } from "../../../application/lesson/lesson-id.ts";
-import { LessonSimulator } from "../../../engine/lesson/lesson-simulator.ts";
-import { QuorateError } from "../../../shared/errors.ts";
-import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import { AnswerSheet } from "../../assignment/answer-sheet.ts";
-import { openHandIn } from "../../assignment/hand-in-file.ts";
-import { localOffsetMinutes } from "../../assignment/local-dates.ts";
-import {
-	type AssignedLesson,
-	createSeedTester,
-	listLessonWarnings,
-	makeAssignment,
-	questionsToAssign,
-} from "../../assignment/new-assignment.ts";
-import { backUp, makeOutputFolder, writeJson } from "../../assignment/output-files.ts";
-import { saveHandIn } from "../../assignment/save-hand-in.ts";
-import { WorkPool } from "../../assignment/work-pool.ts";
-import { applyAnswerSheet } from "../../assignment/work-through.ts";
+} from "../../../teaching/assignment/student.ts";
+import { describeReleaseForAssignment } from "../../../teaching/course/needed-release.ts";
+import { lessonIdFor } from "../../../teaching/lesson/lesson-id.ts";
 import { readAssignmentFile } from "../../catalog/assignment-file.ts";
 import { acquireFileLock } from "../../database/file-lock.ts";
 import { renameDurablySync } from "../../files/durable-folder.ts";
@@ -46,8 +32,22 @@ import { requireFolderName } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
 import { privateFileMode } from "../../files/permissions.ts";
 import { programVersion } from "../../files/program-folder.ts";
-import { createPlanCache, lessonIds } from "../../lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../run/engine-context.ts";
+import { AnswerSheet } from "../../teaching/assignment/answer-sheet.ts";
+import { openHandIn } from "../../teaching/assignment/hand-in-file.ts";
+import { localOffsetMinutes } from "../../teaching/assignment/local-dates.ts";
+import {
+	type AssignedLesson,
+	createSeedTester,
+	listLessonWarnings,
+	makeAssignment,
+	questionsToAssign,
+} from "../../teaching/assignment/new-assignment.ts";
+import { backUp, makeOutputFolder, writeJson } from "../../teaching/assignment/output-files.ts";
+import { saveHandIn } from "../../teaching/assignment/save-hand-in.ts";
+import { WorkPool } from "../../teaching/assignment/work-pool.ts";
+import { applyAnswerSheet } from "../../teaching/assignment/work-through.ts";
+import { createPlanCache, lessonIds } from "../../teaching/lesson-catalog/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LanguageFlag, parseLanguage } from "../language-flag.ts";
 import { readLessonArgument } from "../library/lesson-argument.ts";

@@ -1,6 +1,6 @@
 /** Declares the arguments and options of `quorate assignment` and `quorate mark`. */
 
-import { gradebookNames } from "../../../application/marking/gradebooks.ts";
+import { gradebookNames } from "../../../teaching/marking/gradebooks.ts";
 import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import type { CommandContext } from "../command-context.ts";
 import { libraryOption } from "../library-flag.ts";

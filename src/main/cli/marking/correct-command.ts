@@ -1,19 +1,19 @@
 /** `quorate assignment correct`: shows the answers of a key, or corrects one question, the deadline or whole lessons. */
 
-import { editionOf } from "../../../application/assignment/assignment.ts";
-import { formatDeadline } from "../../../application/assignment/deadline.ts";
-import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import { editionOf } from "../../../teaching/assignment/assignment.ts";
+import { formatDeadline } from "../../../teaching/assignment/deadline.ts";
+import { describeReleaseForAssignment } from "../../../teaching/course/needed-release.ts";
 import {
 	type CorrectableQuestion,
 	describeVersion,
 	type EarlierVersion,
 	listCorrectableQuestions,
 	type QuestionCase,
-} from "../../../application/marking/correctable-questions.ts";
-import { correctKey, type KeyCorrection } from "../../../application/marking/key-correction.ts";
-import { QuorateError } from "../../../shared/errors.ts";
-import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import { correctKeyFile, readKeyFile } from "../../marking/key-file.ts";
+} from "../../../teaching/marking/correctable-questions.ts";
+import { correctKey, type KeyCorrection } from "../../../teaching/marking/key-correction.ts";
+import { correctKeyFile, readKeyFile } from "../../teaching/marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LibraryFlag, libraryOf } from "../library-flag.ts";
 import type { Terminal } from "../terminal.ts";

@@ -1,24 +1,24 @@
 /** `quorate assignment correct --lesson`: makes the next edition of an assignment from corrected lessons. */
 
-import { editionOf } from "../../../application/assignment/assignment.ts";
+import { pluralise } from "../../../shared/plural.ts";
+import { suggestionHint } from "../../../shared/text/nearest.ts";
+import { editionOf } from "../../../teaching/assignment/assignment.ts";
 import {
 	type CorrectionChoices,
 	type CorrectionReview,
 	noChoices,
 	refuseCorrection,
-} from "../../../application/assignment/correction/correction.ts";
-import { pluralise } from "../../../shared/plural.ts";
-import { suggestionHint } from "../../../shared/text/nearest.ts";
-import { type PlannedCorrection, planCorrection } from "../../assignment/correct-assignment.ts";
-import { createSeedTester, listLessonWarnings } from "../../assignment/new-assignment.ts";
-import { backUp } from "../../assignment/output-files.ts";
-import { WorkPool } from "../../assignment/work-pool.ts";
+} from "../../../teaching/assignment/correction/correction.ts";
 import { requireAnswersOn } from "../../catalog/answer-policy.ts";
-import { Drafts } from "../../course/drafts.ts";
-import { PlanFolder } from "../../course/plan-folder.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
-import { lessonIds } from "../../lesson-catalog/lesson-catalog.ts";
-import { findLaterKey, readKeyFile, readKeyToCorrect, saveKey } from "../../marking/key-file.ts";
+import { type PlannedCorrection, planCorrection } from "../../teaching/assignment/correct-assignment.ts";
+import { createSeedTester, listLessonWarnings } from "../../teaching/assignment/new-assignment.ts";
+import { backUp } from "../../teaching/assignment/output-files.ts";
+import { WorkPool } from "../../teaching/assignment/work-pool.ts";
+import { Drafts } from "../../teaching/course/drafts.ts";
+import { PlanFolder } from "../../teaching/course/plan-folder.ts";
+import { lessonIds } from "../../teaching/lesson-catalog/lesson-catalog.ts";
+import { findLaterKey, readKeyFile, readKeyToCorrect, saveKey } from "../../teaching/marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { readLessonArgument } from "../library/lesson-argument.ts";
 import { type LibraryFlag, libraryOf } from "../library-flag.ts";

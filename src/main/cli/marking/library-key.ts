@@ -1,7 +1,7 @@
 /** Keeps a key file in step with the library's key of the same assignment, which is its master. */
-import { compareKeys } from "../../../application/assignment/lineage.ts";
-import { hasKey, readKeyFile, readKeyIfValid, saveKey } from "../../marking/key-file.ts";
-import { MarkingFolder } from "../../marking/marking-folder.ts";
+import { compareKeys } from "../../../teaching/assignment/lineage.ts";
+import { hasKey, readKeyFile, readKeyIfValid, saveKey } from "../../teaching/marking/key-file.ts";
+import { MarkingFolder } from "../../teaching/marking/marking-folder.ts";
 import type { Terminal } from "../terminal.ts";
 
 interface KeyInLibrary {

@@ -2,9 +2,11 @@
 
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import { type Part, parsePart } from "../../../shared/batch/part.ts";
-import { readClassList } from "../../../application/marking/class-list.ts";
+import { QuorateError } from "../../../shared/errors.ts";
+import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import { formatDeadline } from "../../../teaching/assignment/deadline.ts";
+import { readClassList } from "../../../teaching/marking/class-list.ts";
 import {
 	type ClassResults,
 	describeOpenAnswers,
@@ -12,29 +14,27 @@ import {
 	formatStatusCounts,
 	studentLabel,
 	studentStatuses,
-} from "../../../application/marking/class-results.ts";
-import { notMarkedText } from "../../../application/marking/feedback-text.ts";
-import { chooseRoster } from "../../../application/marking/former-list.ts";
-import { type Gradebook, gradebookNames, withheldParts } from "../../../application/marking/gradebooks.ts";
-import { formatGradescopeJson } from "../../../application/marking/gradescope.ts";
-import { describeLateness } from "../../../application/marking/lateness.ts";
-import { needsReview } from "../../../application/marking/overrides.ts";
-import { readPlatformTable } from "../../../application/marking/platform-tables.ts";
-import { platforms } from "../../../application/marking/records.ts";
-import { describeRules } from "../../../application/marking/rules.ts";
-import { QuorateError } from "../../../shared/errors.ts";
-import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import { WorkPool } from "../../assignment/work-pool.ts";
+} from "../../../teaching/marking/class-results.ts";
+import { notMarkedText } from "../../../teaching/marking/feedback-text.ts";
+import { chooseRoster } from "../../../teaching/marking/former-list.ts";
+import { type Gradebook, gradebookNames, withheldParts } from "../../../teaching/marking/gradebooks.ts";
+import { formatGradescopeJson } from "../../../teaching/marking/gradescope.ts";
+import { describeLateness } from "../../../teaching/marking/lateness.ts";
+import { needsReview } from "../../../teaching/marking/overrides.ts";
+import { readPlatformTable } from "../../../teaching/marking/platform-tables.ts";
+import { platforms } from "../../../teaching/marking/records.ts";
+import { describeRules } from "../../../teaching/marking/rules.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { fileTypeOf, requireFileType } from "../../files/file-type.ts";
-import type { AnswerRelease } from "../../marking/answer-release.ts";
-import { readClassListFile } from "../../marking/class-list-file.ts";
-import { ClassMarking, type MarkOptions } from "../../marking/class-marking.ts";
-import { exportGradebook, marksWorkbook } from "../../marking/gradebook-export.ts";
-import { readBackupFile } from "../../marking/key-file.ts";
-import { writeOutputs } from "../../marking/output-files.ts";
-import { locateMarking, recordInput, requireNoForeignFiles } from "../../marking/output-folder.ts";
-import { type CsvTable, readTable } from "../../marking/tables.ts";
+import { WorkPool } from "../../teaching/assignment/work-pool.ts";
+import type { AnswerRelease } from "../../teaching/marking/answer-release.ts";
+import { readClassListFile } from "../../teaching/marking/class-list-file.ts";
+import { ClassMarking, type MarkOptions } from "../../teaching/marking/class-marking.ts";
+import { exportGradebook, marksWorkbook } from "../../teaching/marking/gradebook-export.ts";
+import { readBackupFile } from "../../teaching/marking/key-file.ts";
+import { writeOutputs } from "../../teaching/marking/output-files.ts";
+import { locateMarking, recordInput, requireNoForeignFiles } from "../../teaching/marking/output-folder.ts";
+import { type CsvTable, readTable } from "../../teaching/marking/tables.ts";
 import type { WorkLimits } from "../../threads/task-pool.ts";
 import { withBatchControls } from "../batch/batch-flags.ts";
 import { reportCrash } from "../crash-report.ts";

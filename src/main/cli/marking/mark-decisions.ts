@@ -3,17 +3,17 @@
  * before any is stored.
  */
 
-import { splitPoints } from "../../../application/lesson/criterion-points.ts";
-import { editMark, type Mark } from "../../../application/marking/attempts.ts";
-import type { ClassResults, StudentResult } from "../../../application/marking/class-results.ts";
-import { type Criterion, decideCriterionText, parseCriterionPoints } from "../../../application/marking/criteria.ts";
-import { nameKey } from "../../../application/marking/names.ts";
-import { type Change, withBasis } from "../../../application/marking/overrides.ts";
-import { decidePartner, isUnconfirmed } from "../../../application/marking/partners.ts";
-import { type Decision, markingLimits, parsePoints } from "../../../application/marking/records.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
-import type { ClassMarking } from "../../marking/class-marking.ts";
+import { splitPoints } from "../../../teaching/lesson/criterion-points.ts";
+import { editMark, type Mark } from "../../../teaching/marking/attempts.ts";
+import type { ClassResults, StudentResult } from "../../../teaching/marking/class-results.ts";
+import { type Criterion, decideCriterionText, parseCriterionPoints } from "../../../teaching/marking/criteria.ts";
+import { nameKey } from "../../../teaching/marking/names.ts";
+import { type Change, withBasis } from "../../../teaching/marking/overrides.ts";
+import { decidePartner, isUnconfirmed } from "../../../teaching/marking/partners.ts";
+import { type Decision, markingLimits, parsePoints } from "../../../teaching/marking/records.ts";
+import type { ClassMarking } from "../../teaching/marking/class-marking.ts";
 
 export interface DecisionFlags {
 	readonly assign: readonly string[];

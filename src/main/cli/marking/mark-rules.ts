@@ -1,8 +1,8 @@
 /** The options of `quorate mark` that choose the rules for lateness, attempts, anonymity and the release of the answers. */
 
-import { attemptRules, type Decision, type LatePenalty, parsePoints } from "../../../application/marking/records.ts";
-import { parseGracePeriod } from "../../../application/marking/rules.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { attemptRules, type Decision, type LatePenalty, parsePoints } from "../../../teaching/marking/records.ts";
+import { parseGracePeriod } from "../../../teaching/marking/rules.ts";
 import { parseChoice } from "../run-flags.ts";
 
 export interface RuleFlags {

@@ -1,14 +1,14 @@
 /** The last step of `quorate mark`: compares the class's answers, and writes the teacher's page of similar ones. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { ClassResults } from "../../../application/marking/class-results.ts";
-import { collectAnswers } from "../../../application/marking/similarity/class-answers.ts";
-import { compareAnswers } from "../../../application/marking/similarity/compare-answers.ts";
-import { similarityText } from "../../../application/marking/similarity/report.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import type { ClassResults } from "../../../teaching/marking/class-results.ts";
+import { collectAnswers } from "../../../teaching/marking/similarity/class-answers.ts";
+import { compareAnswers } from "../../../teaching/marking/similarity/compare-answers.ts";
+import { similarityText } from "../../../teaching/marking/similarity/report.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
-import type { ClassMarking } from "../../marking/class-marking.ts";
-import { renderSimilarityPage } from "../../marking/similarity-page.ts";
+import type { ClassMarking } from "../../teaching/marking/class-marking.ts";
+import { renderSimilarityPage } from "../../teaching/marking/similarity-page.ts";
 import { printable } from "../format.ts";
 import type { Terminal } from "../terminal.ts";
 

@@ -1,5 +1,5 @@
 /** Runs and prints an explanation in the terminal, for `why`, `replay --summary` and `export`. */
-import type { Explanation } from "../../../shared/batch/explanation.ts";
+
 import {
 	earlyFindings,
 	explanationBlocks,
@@ -7,6 +7,7 @@ import {
 	explanationNotes,
 	type Paragraph,
 } from "../../../engine/why/explanation-text.ts";
+import type { Explanation } from "../../../shared/batch/explanation.ts";
 import { reasonText, type Story } from "../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import type { ExplainOptions } from "../../batch/why/explain-session.ts";

@@ -2,14 +2,14 @@
 
 import { dirname, join, parse } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
-import type { Explanation } from "../../../shared/batch/explanation.ts";
 import { replayWarning } from "../../../contract/capabilities.ts";
-import { carriesAttachments, describeAttachments } from "../../../shared/session/attachment-text.ts";
-import { type ExportChoice, exportChoices, exportFormatInfo } from "../../../shared/session/export-formats.ts";
 import { type DrawingTheme, drawingThemes } from "../../../drawing/palette.ts";
+import type { Explanation } from "../../../shared/batch/explanation.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isSearchError, parseSearch } from "../../../shared/events/search-query.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { carriesAttachments, describeAttachments } from "../../../shared/session/attachment-text.ts";
+import { type ExportChoice, exportChoices, exportFormatInfo } from "../../../shared/session/export-formats.ts";
 import { parseDurationUs } from "../../../shared/units.ts";
 import { type ExplainOptions, explainFailures } from "../../batch/why/explain-session.ts";
 import { type DrawingOptions, type ExportSource, exportSession } from "../../export/export.ts";

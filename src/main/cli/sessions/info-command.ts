@@ -1,7 +1,6 @@
 /** `quorate info`: describes session files without running them. */
 
 import { statSync } from "node:fs";
-import { personField, type RecordedCheckResult } from "../../../shared/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../../shared/check/result.ts";
 import { withoutAttachmentId } from "../../../shared/command/attachment-clause.ts";
@@ -9,6 +8,7 @@ import { CommandOwnerFold } from "../../../shared/command/command-owners.ts";
 import { withShortRequest } from "../../../shared/command/line-display.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { branchLabel, branchOriginLabel } from "../../../shared/projection/common-labels.ts";
+import { personField, type RecordedCheckResult } from "../../../shared/session/session.ts";
 import { formatTimestamp } from "../../../shared/time-text.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { attachmentNamesOf } from "../../run/attachment-names.ts";

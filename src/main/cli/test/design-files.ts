@@ -1,17 +1,17 @@
 /** The files of a design task: those that `quorate exercise` writes, and the design that `quorate test` reads. */
 
-import { testSpec } from "../../../shared/batch/test-spec.ts";
-import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import { buildDesignLab } from "../../../engine/design-test/design-lab.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { serviceTables } from "../../../os/registry.ts";
+import { testSpec } from "../../../shared/batch/test-spec.ts";
 import { describeDesignRules } from "../../../shared/design/rules-text.ts";
 import { readTask, startingDesign } from "../../../shared/design/task.ts";
 import { detachFiles, type SourceFiles } from "../../../shared/program/attached-files.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
+import { lessonLimits } from "../../../teaching/lesson/lesson.ts";
 import { readTextFile } from "../../files/text-file.ts";
-import type { Exercise } from "../../lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../../run/engine-context.ts";
+import type { Exercise } from "../../teaching/lesson-catalog/lesson-exercise.ts";
 
 /** The starting lab with the programs that it runs, and the task as a README. */
 export function designFiles({ lab, file, title, description }: Exercise): SourceFiles {

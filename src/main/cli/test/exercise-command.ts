@@ -1,9 +1,9 @@
 /** `quorate exercise`: lists the exercises and design tasks, or writes the starter files of one into a folder. */
 
 import { join } from "node:path";
-import { isDesign } from "../../../application/lesson/exercise.ts";
+import { isDesign } from "../../../teaching/lesson/exercise.ts";
 import { requireFolderName } from "../../files/file-type.ts";
-import { listExercises, readExercise } from "../../lesson-catalog/lesson-exercise.ts";
+import { listExercises, readExercise } from "../../teaching/lesson-catalog/lesson-exercise.ts";
 import type { CommandContext } from "../command-context.ts";
 import { exitCodes } from "../exit-codes.ts";
 import { printable } from "../format.ts";

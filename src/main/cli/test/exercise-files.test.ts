@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { attachFiles, detachFiles } from "../../../shared/program/attached-files.ts";
-import type { Exercise } from "../../lesson-catalog/lesson-exercise.ts";
+import type { Exercise } from "../../teaching/lesson-catalog/lesson-exercise.ts";
 import { prepareExerciseTest, starterFiles } from "./exercise-files.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-exercise-"));

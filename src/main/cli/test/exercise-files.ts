@@ -6,11 +6,10 @@
 
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { testSpec } from "../../../shared/batch/test-spec.ts";
-import { renameProgram } from "../../../application/lesson/parsing/alternative-lab.ts";
 import { compile } from "../../../engine/run/lab-text.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { registry } from "../../../os/registry.ts";
+import { testSpec } from "../../../shared/batch/test-spec.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { CompiledLab } from "../../../shared/lab/compile.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -19,11 +18,12 @@ import { languageOf } from "../../../shared/program/language.ts";
 import { folderOf, isWasmPath } from "../../../shared/program/source-path.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { encodeSource } from "../../../shared/text/python-encoding.ts";
+import { renameProgram } from "../../../teaching/lesson/parsing/alternative-lab.ts";
 import { makeFolderSync } from "../../files/durable-folder.ts";
-import type { Exercise } from "../../lesson-catalog/lesson-exercise.ts";
 import { editorSupportFiles } from "../../programs/editor-support.ts";
 import { readProgram } from "../../programs/program-files.ts";
 import { engineContext } from "../../run/engine-context.ts";
+import type { Exercise } from "../../teaching/lesson-catalog/lesson-exercise.ts";
 
 const isTypeScript = (path: string): boolean => /\.[cm]?ts$/.test(path);
 

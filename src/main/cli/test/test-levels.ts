@@ -1,14 +1,14 @@
 /** The levels of an exercise in `quorate test`: selects one, tests them after the full test, and prints them. */
 
-import { levelShareText } from "../../../application/assignment/level-credit.ts";
-import { describeLevels, levelsToTest, levelVerdicts } from "../../../application/assignment/program-verdict.ts";
-import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
-import { type Level, levelSpec } from "../../../application/lesson/level.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
+import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
-import type { Exercise } from "../../lesson-catalog/lesson-exercise.ts";
+import { levelShareText } from "../../../teaching/assignment/level-credit.ts";
+import { describeLevels, levelsToTest, levelVerdicts } from "../../../teaching/assignment/program-verdict.ts";
+import { type Level, levelSpec } from "../../../teaching/lesson/level.ts";
 import { engineContext } from "../../run/engine-context.ts";
+import type { Exercise } from "../../teaching/lesson-catalog/lesson-exercise.ts";
 import { printable } from "../format.ts";
 
 /** Part of the `--json` output. */

@@ -3,10 +3,10 @@
  * repeat it.
  */
 
-import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
 import { transactionText } from "../../../drawing/anomaly-text.ts";
 import type { NodeError, RunStatistics } from "../../../engine/search/run-summary.ts";
+import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
 import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
 import { type WaitNote, waitNoteText } from "../../../shared/check/wait-note.ts";
 import { levelsBefore } from "../../../shared/design/levels.ts";

@@ -1,9 +1,9 @@
 /** Turns the outcome of `quorate test` into its report and its exit code. */
 
-import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { defaultConsistencyModel } from "../../../os/maelstrom/transactions/models.ts";
 import { passCaveat } from "../../../os/maelstrom/transactions/transaction-checker.ts";
+import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
 import { inProgramLanguage } from "../../../shared/failure-text/violation-text.ts";
 import { faultKindInfo, scheduledFaultLine } from "../../../shared/search/fault-kinds.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";

@@ -1,7 +1,6 @@
 /** Prepares what `quorate test` runs: an exercise, or a workload in the sandbox or with real processes. */
 
 import { availableParallelism, totalmem } from "node:os";
-import { isDesign } from "../../../application/lesson/exercise.ts";
 import type { RunStatistics, RunSummary } from "../../../engine/search/run-summary.ts";
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { processService } from "../../../os/process/recording.ts";
@@ -11,9 +10,9 @@ import { languageOf } from "../../../shared/program/language.ts";
 import { isPythonPath, isScriptPath, isWasmPath } from "../../../shared/program/source-path.ts";
 import { refuseOtherKind } from "../../../shared/text/file-kind.ts";
 import { usPerSecond } from "../../../shared/units.ts";
+import { isDesign } from "../../../teaching/lesson/exercise.ts";
 import { joinLocalWords } from "../../files/local-shell.ts";
 import { recognisePath } from "../../files/text-file.ts";
-import { type Exercise, readExercise } from "../../lesson-catalog/lesson-exercise.ts";
 import { processAdvice, seemsToFitSandbox } from "../../maelstrom/run-advice.ts";
 import { describeDifferences } from "../../maelstrom/sandbox-differences.ts";
 import type { RecordRun } from "../../maelstrom/test-run.ts";
@@ -21,6 +20,7 @@ import { prepareWorkloadTest, type WorkloadOptions, workloadCheckIds } from "../
 import { savedRecordingBytesMax } from "../../processes/node-process.ts";
 import { recordProcesses } from "../../processes/record-processes.ts";
 import { readProgram } from "../../programs/program-files.ts";
+import { type Exercise, readExercise } from "../../teaching/lesson-catalog/lesson-exercise.ts";
 import { libraryOf } from "../library-flag.ts";
 import { ownCommand } from "../own-command.ts";
 import { prepareDesignTest } from "./design-files.ts";

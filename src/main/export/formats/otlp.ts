@@ -11,10 +11,10 @@
  * DefaultMaxLogSize
  */
 
-import type { ExportMetadata } from "../../../shared/session/export-metadata.ts";
 import { decode } from "../../../shared/codec.ts";
 import { readCallIds } from "../../../shared/events/program-messages.ts";
 import { NameResolver } from "../../../shared/projection/named-fields.ts";
+import type { ExportMetadata } from "../../../shared/session/export-metadata.ts";
 import { buildMetadata } from "../metadata.ts";
 import { type MessageEnd, type SentMessage, SentMessages } from "../sent-messages.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "../source.ts";

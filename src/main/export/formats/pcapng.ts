@@ -4,15 +4,15 @@
  * interface `network`, with the reason in its comment. Other events are omitted.
  */
 
+import { oneLine } from "../../../shared/events/preview.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { eventText } from "../../../shared/projection/event-text.ts";
+import { NameResolver } from "../../../shared/projection/named-fields.ts";
 import {
 	type ExportMetadata,
 	formatMetadataLine,
 	serialiseMetadataAscii,
 } from "../../../shared/session/export-metadata.ts";
-import { oneLine } from "../../../shared/events/preview.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
-import { eventText } from "../../../shared/projection/event-text.ts";
-import { NameResolver } from "../../../shared/projection/named-fields.ts";
 import { buildMetadata } from "../metadata.ts";
 import { type SentMessage, SentMessages } from "../sent-messages.ts";
 import {

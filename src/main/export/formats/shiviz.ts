@@ -8,9 +8,9 @@
  * @source Beschastnikh et al., ShiViz log format
  */
 
-import { formatMetadataLine } from "../../../shared/session/export-metadata.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
+import { formatMetadataLine } from "../../../shared/session/export-metadata.ts";
 import { formatTimestamp } from "../../../shared/time-text.ts";
 import { buildMetadata } from "../metadata.ts";
 import { decodeEvent, type ExportFilter, type ExportSource, matchesFilter, toEventQuery } from "../source.ts";

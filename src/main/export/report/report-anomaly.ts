@@ -1,6 +1,5 @@
 /** The report's drawing of the transactions behind a failed check. */
 import { anomalyView } from "../../../contract/anomaly-view.ts";
-import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { layOutAnomaly } from "../../../drawing/anomaly-layout.ts";
 import { paintAnomaly } from "../../../drawing/anomaly-paint.ts";
 import { anomalyLegend, anomalyTitle, transactionText } from "../../../drawing/anomaly-text.ts";
@@ -8,6 +7,7 @@ import { pagePalette } from "../../../drawing/palette.ts";
 import { svgDocument } from "../../../drawing/svg.ts";
 import { SvgSurface } from "../../../drawing/svg-surface.ts";
 import { fonts } from "../../../drawing/text/fonts.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { figure, htmlElement, text } from "./report-html.ts";
 
 const widthPxWanted = 440;

@@ -1,11 +1,11 @@
 /** The report's drawing of the requests behind a failed check. */
 import { callHistoryView } from "../../../contract/views.ts";
-import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { historyCallText, layOutHistory, paintHistory } from "../../../drawing/call-history.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
 import { svgDocument } from "../../../drawing/svg.ts";
 import { SvgSurface } from "../../../drawing/svg-surface.ts";
 import { fonts } from "../../../drawing/text/fonts.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { figure, htmlElement, text } from "./report-html.ts";
 
 const widthPx = 900;

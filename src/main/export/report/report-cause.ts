@@ -1,17 +1,17 @@
 /** The cause and the fix of one incident, in a few sentences. The folded sections have the whole answer. */
 
 import {
-	blamedFaults,
-	type ExplainedFailure,
-	type ExplainedFault,
-	effectsOf,
-} from "../../../shared/batch/explanation.ts";
-import {
 	noCauseText,
 	obstacleTexts,
 	remedyParagraphs,
 	withoutCausesParagraphs,
 } from "../../../engine/why/explanation-text.ts";
+import {
+	blamedFaults,
+	type ExplainedFailure,
+	type ExplainedFault,
+	effectsOf,
+} from "../../../shared/batch/explanation.ts";
 import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { parseScheduled } from "../../../shared/command/command-grammar.ts";
 import { nullOnError } from "../../../shared/errors.ts";

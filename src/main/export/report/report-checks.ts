@@ -1,10 +1,10 @@
 /** The report's cards of all checks, with their evidence. */
 
-import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { checkStatusLabels, readStoredFinding, readStoredResult } from "../../../shared/check/result.ts";
 import { findingText } from "../../../shared/failure-text/finding-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { summariseCheck } from "../run-overview.ts";
 import { anomalyFigure } from "./report-anomaly.ts";

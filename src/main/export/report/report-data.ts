@@ -1,7 +1,5 @@
 /** Reads the report's data from a session: snapshots, timelines, check results and notes. */
 
-import type { NumberedNote } from "../../../shared/session/note-pins.ts";
-import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../shared/session/session.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { type DiagramPin, toDiagramPins } from "../../../drawing/note-pin.ts";
 import type { StateTimelineData } from "../../../drawing/state-timeline/timeline-data.ts";
@@ -14,6 +12,8 @@ import { checkLabel, failureOnsetText, readFailedResult } from "../../../shared/
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
 import { NameResolver } from "../../../shared/projection/named-fields.ts";
+import type { NumberedNote } from "../../../shared/session/note-pins.ts";
+import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../shared/session/session.ts";
 import { readStateTimeline } from "../../timeline/read-state-timeline.ts";
 import { type ClusterSnapshot, snapshotsAt } from "../cluster-snapshots.ts";
 import { type DrawingOptions, filteredNodes, rangeEndUs } from "../drawings.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import type { CheckResult } from "../../../shared/check/result.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { summariseChecks } from "./report-headline.ts";
 
 const verdictsOf = (...results: readonly CheckResult[]): readonly RecordedCheckResult[] =>

@@ -1,6 +1,5 @@
 /** The top of the report: the run, its author and its result. */
 
-import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { drawingLabels } from "../../../drawing/labels.ts";
 import { runModeLabels } from "../../../drawing/svg.ts";
 import { serviceProfiles } from "../../../os/registry.ts";
@@ -16,6 +15,7 @@ import { isOneComputer } from "../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { branchLabel } from "../../../shared/projection/common-labels.ts";
+import type { RecordedCheckResult } from "../../../shared/session/session.ts";
 import { formatAccountTime, formatShortDuration } from "../../../shared/time-text.ts";
 import { describeOmissions } from "../metadata.ts";
 import type { ExportSource } from "../source.ts";

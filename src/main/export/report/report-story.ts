@@ -1,10 +1,10 @@
 /** Selects the failure of the report's first page, and draws stories at a size that can be read in print. */
 
-import type { ExplainedFailure, Explanation } from "../../../shared/batch/explanation.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
 import { type PrintedStory, printedStorySvg } from "../../../drawing/topology/story/printed-story.ts";
 import { badgeColourOf } from "../../../drawing/topology/story/story-caption.ts";
 import { incidentsOf } from "../../../engine/why/explanation-text.ts";
+import type { ExplainedFailure, Explanation } from "../../../shared/batch/explanation.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";
 import { type ClusterSnapshot, outlineOf, snapshotsAt } from "../cluster-snapshots.ts";

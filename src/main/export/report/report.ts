@@ -4,9 +4,9 @@
  */
 
 import { createHash } from "node:crypto";
+import { explanationBlocks } from "../../../engine/why/explanation-text.ts";
 import type { Explanation } from "../../../shared/batch/explanation.ts";
 import { serialiseMetadataAscii } from "../../../shared/session/export-metadata.ts";
-import { explanationBlocks } from "../../../engine/why/explanation-text.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import type { DrawingOptions } from "../drawings.ts";
 import { buildMetadata } from "../metadata.ts";

@@ -3,11 +3,11 @@
  * thread, and run on a batch pool.
  */
 
-import { testSpec } from "../../../shared/batch/test-spec.ts";
-import { requireSearchFitsWindow } from "../../../shared/batch/window-limits.ts";
 import { batchCalls, type SearchView } from "../../../contract/batch-calls.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
+import { testSpec } from "../../../shared/batch/test-spec.ts";
+import { requireSearchFitsWindow } from "../../../shared/batch/window-limits.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { SearchState } from "../../batch/saved-batch.ts";
 import { findFailure } from "../../batch/search.ts";

@@ -1,11 +1,12 @@
 /** Handles the window's calls for Measure. A measurement is a sweep with a question, and has a list of its own. */
+
+import type { batchCalls } from "../../../contract/batch-calls.ts";
+import type { SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { measuredCurve } from "../../../shared/batch/measured-curve.ts";
 import { wholeBatch } from "../../../shared/batch/part.ts";
 import type { SweepRow } from "../../../shared/batch/sweep-row.ts";
 import { runCount } from "../../../shared/batch/sweep-spec.ts";
 import { SweepSummary } from "../../../shared/batch/sweep-summary.ts";
-import type { batchCalls } from "../../../contract/batch-calls.ts";
-import type { SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import type { SweepState } from "../../batch/saved-batch.ts";

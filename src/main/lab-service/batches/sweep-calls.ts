@@ -1,9 +1,10 @@
 /** Handles the window's calls for sweeps. */
+
+import { type batchCalls, sweepPageRowsMax } from "../../../contract/batch-calls.ts";
+import type { SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { wholeBatch } from "../../../shared/batch/part.ts";
 import { combinationAt, differsOnlyInSeeds, runAt, runCount } from "../../../shared/batch/sweep-spec.ts";
 import { requireSweepFitsWindow } from "../../../shared/batch/window-limits.ts";
-import { type batchCalls, sweepPageRowsMax } from "../../../contract/batch-calls.ts";
-import type { SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { earlierSweepsMax, type SweepState } from "../../batch/saved-batch.ts";
 import { SavedRuns } from "../../batch/saved-runs.ts";

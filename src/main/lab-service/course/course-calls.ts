@@ -2,9 +2,9 @@
 import type { courseCalls } from "../../../contract/course-calls.ts";
 import type { teachingCalls } from "../../../contract/teaching-calls.ts";
 import type { termCalls } from "../../../contract/term-calls.ts";
-import type { LessonAdder } from "../../course/pass-on-lessons.ts";
-import { PlanFolder } from "../../course/plan-folder.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { LessonAdder } from "../../teaching/course/pass-on-lessons.ts";
+import { PlanFolder } from "../../teaching/course/plan-folder.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Assignments } from "../marking/assignments.ts";
 import type { RunCopiesDependencies } from "../marking/run-copies.ts";

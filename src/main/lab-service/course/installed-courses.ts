@@ -1,13 +1,13 @@
 /** Installs and removes a library's courses, one change at a time, and keeps its stored assignments in step. */
 
 import { join } from "node:path";
-import { newerAssignment } from "../../../application/assignment/lineage.ts";
 import type { CallReply } from "../../../contract/calls.ts";
 import type { SuppliedEdition } from "../../../contract/course-calls.ts";
 import type { LearnerView } from "../../../contract/progress-calls.ts";
-import { courseJson, type EditionRelation } from "../../../application/course/course.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";
+import { newerAssignment } from "../../../teaching/assignment/lineage.ts";
+import { courseJson, type EditionRelation } from "../../../teaching/course/course.ts";
 import { teacherFolders } from "../../catalog/answer-policy.ts";
 import { type InvalidFile, listEntries, mayBeFile } from "../../catalog/catalog-folders.ts";
 import { installedCoursePath } from "../../catalog/course-catalog.ts";

@@ -1,11 +1,11 @@
 /** Handlers of the `teaching.*` calls. */
 import { writeFile } from "node:fs/promises";
 import type { teachingCalls } from "../../../contract/teaching-calls.ts";
-import { copyCourse } from "../../course/copy-course.ts";
-import type { LessonAdder } from "../../course/pass-on-lessons.ts";
-import { PlanFolder } from "../../course/plan-folder.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
-import { readBackupFile } from "../../marking/key-file.ts";
+import { copyCourse } from "../../teaching/course/copy-course.ts";
+import type { LessonAdder } from "../../teaching/course/pass-on-lessons.ts";
+import { PlanFolder } from "../../teaching/course/plan-folder.ts";
+import { readBackupFile } from "../../teaching/marking/key-file.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Assignments } from "../marking/assignments.ts";
 import { openBackup } from "../marking/open-backup.ts";

@@ -1,17 +1,17 @@
 /** Handlers of the calls for a course's class list, late rule and table of marks. */
 import type { termCalls } from "../../../contract/term-calls.ts";
-import type { CoursePlan } from "../../../application/course/course-plan.ts";
-import { toSharedList } from "../../../application/marking/course-class.ts";
-import { termSheet } from "../../../application/marking/term-sheet.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { editClass, previewClassEdit } from "../../course/course-classes.ts";
-import { PlanFolder } from "../../course/plan-folder.ts";
-import { readTerm } from "../../course/term.ts";
-import { parseClassList } from "../../marking/class-list-file.ts";
-import { readClassSettings } from "../../marking/course-class-file.ts";
-import { spreadsheetText } from "../../marking/gradebook-export.ts";
-import { MarkingFolder } from "../../marking/marking-folder.ts";
-import { formatWorkbook } from "../../marking/workbook.ts";
+import type { CoursePlan } from "../../../teaching/course/course-plan.ts";
+import { toSharedList } from "../../../teaching/marking/course-class.ts";
+import { termSheet } from "../../../teaching/marking/term-sheet.ts";
+import { editClass, previewClassEdit } from "../../teaching/course/course-classes.ts";
+import { PlanFolder } from "../../teaching/course/plan-folder.ts";
+import { readTerm } from "../../teaching/course/term.ts";
+import { parseClassList } from "../../teaching/marking/class-list-file.ts";
+import { readClassSettings } from "../../teaching/marking/course-class-file.ts";
+import { spreadsheetText } from "../../teaching/marking/gradebook-export.ts";
+import { MarkingFolder } from "../../teaching/marking/marking-folder.ts";
+import { formatWorkbook } from "../../teaching/marking/workbook.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import { offerDownload } from "../marking/marking-calls.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";

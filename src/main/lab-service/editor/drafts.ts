@@ -1,12 +1,7 @@
 /** The lab editor's drafts. The format is in docs/reference/library.md. */
 import { stat } from "node:fs/promises";
 import type { CallReply, CallRequest } from "../../../contract/calls.ts";
-import {
-	type LabDocument,
-	labDocument,
-	programFilesOf,
-	withFiles,
-} from "../../../contract/editor-calls.ts";
+import { type LabDocument, labDocument, programFilesOf, withFiles } from "../../../contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { programLimits } from "../../../shared/program/source-path.ts";
 import { guessKindByName } from "../../../shared/text/file-kind.ts";

@@ -11,10 +11,10 @@ import {
 	toNewFiles,
 	withFiles,
 } from "../../../contract/editor-calls.ts";
-import { guideFile } from "../../../shared/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { isAttachmentPath } from "../../../shared/program/source-path.ts";
+import { guideFile } from "../../../shared/session/session.ts";
 import { decodeText } from "../../../shared/text/text-decoding.ts";
 import { labBytesMax, labFile, labIds, labsFolder, libraryLabsFolder, readLab } from "../../catalog/lab-catalog.ts";
 import { replaceFile } from "../../files/atomic-file.ts";

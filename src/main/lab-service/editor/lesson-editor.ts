@@ -1,7 +1,8 @@
 /** Handles the lesson editor's calls. Leaves parsing and simulating to worker threads. */
 
 import type { CallName, CallReply } from "../../../contract/calls.ts";
-import { isPicturePath, storedNamePattern } from "../../../application/lesson/pictures/picture-paths.ts";
+import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
+import { isPicturePath, storedNamePattern } from "../../../teaching/lesson/pictures/picture-paths.ts";
 import {
 	documentLimits,
 	type LessonDocument,
@@ -9,10 +10,9 @@ import {
 	lessonFileName,
 	siblingFile,
 	titleOf,
-} from "../../../application/lesson-editor/lesson-document.ts";
-import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
-import { WorkPool } from "../../assignment/work-pool.ts";
+} from "../../../teaching/lesson-editor/lesson-document.ts";
 import { requireAnswersOn } from "../../catalog/answer-policy.ts";
+import { WorkPool } from "../../teaching/assignment/work-pool.ts";
 import { cancelledError } from "../../threads/worker-protocol.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";

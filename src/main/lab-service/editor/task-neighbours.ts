@@ -1,10 +1,10 @@
 /** Shows a teacher which other designs pass a task, and looks for a fault that breaks one of them. */
 import type { CallReply, CallRequest } from "../../../contract/calls.ts";
-import type { TaskEdits } from "../../../application/design-task/task-edits.ts";
-import { type Tick, ticked } from "../../../application/design-task/task-form.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { designLimits } from "../../../shared/lab/design-section.ts";
+import type { TaskEdits } from "../../../teaching/design-task/task-edits.ts";
+import { type Tick, ticked } from "../../../teaching/design-task/task-form.ts";
 import type { Neighbour, PreparedTask } from "../../log-queries/prepare-task.ts";
 import type { TaskTester } from "./task-tester.ts";
 

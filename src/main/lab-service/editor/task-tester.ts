@@ -1,10 +1,11 @@
 /** Tests designs for a task that is not saved yet. Compiles on a reader thread, and runs on a pool of its own. */
+
+import type { Push } from "../../../contract/pushes.ts";
+import type { LabText } from "../../../engine/run/lab-text.ts";
 import { testSpec } from "../../../shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../shared/batch/test-verdict.ts";
-import type { Push } from "../../../contract/pushes.ts";
-import type { TaskSource } from "../../../application/design-task/derive-task.ts";
-import type { LabText } from "../../../engine/run/lab-text.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
+import type { TaskSource } from "../../../teaching/design-task/derive-task.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";
 import { findFailure } from "../../batch/search.ts";
 import type { PreparedTask } from "../../log-queries/prepare-task.ts";

@@ -4,7 +4,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { readAssignmentFile } from "../../catalog/assignment-file.ts";
 import { installedCoursePath } from "../../catalog/course-catalog.ts";
 import { statIfExists } from "../../files/stat.ts";
-import type { ArchiveSource } from "../../progress/archive-file.ts";
+import type { ArchiveSource } from "../../teaching/progress/archive-file.ts";
 import type { InstalledCourses } from "../course/installed-courses.ts";
 import type { Library } from "../library/library.ts";
 import { storeAssignment, storedAssignmentPath } from "../progress/stored-assignments.ts";

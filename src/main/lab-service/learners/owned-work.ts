@@ -9,7 +9,7 @@ import { libraryLabsFolder } from "../../catalog/lab-catalog.ts";
 import { makeFolder, renameDurably } from "../../files/durable-folder.ts";
 import { remove } from "../../files/held-file.ts";
 import { randomSuffix } from "../../files/random-suffix.ts";
-import { type ArchiveSource, archiveFilesMax, draftFileName, innerPath } from "../../progress/archive-file.ts";
+import { type ArchiveSource, archiveFilesMax, draftFileName, innerPath } from "../../teaching/progress/archive-file.ts";
 import type { Owner } from "../connection/connection.ts";
 import { draftFolderOf } from "../editor/draft-files.ts";
 import type { Library } from "../library/library.ts";

@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import { libraryLabsFolder } from "../../catalog/lab-catalog.ts";
 import { makeFolder, renameDurably } from "../../files/durable-folder.ts";
 import { hashFile } from "../../files/hash.ts";
-import { type ArchivedFile, type ArchiveEntry, revisionsMax } from "../../progress/archive-file.ts";
+import { type ArchivedFile, type ArchiveEntry, revisionsMax } from "../../teaching/progress/archive-file.ts";
 import { draftFolderOf } from "../editor/draft-files.ts";
 import type { Library } from "../library/library.ts";
 import { newRecord, type OwnerRecord } from "../library/owner-records.ts";

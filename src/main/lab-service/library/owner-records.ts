@@ -7,13 +7,13 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { learnerId } from "../../../contract/progress-calls.ts";
-import { sessionLinkId } from "../../../application/lesson/progress/action-log.ts";
 import { type Infer, z } from "../../../shared/encoding/schema.ts";
+import { sessionLinkId } from "../../../teaching/lesson/progress/action-log.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { makeFolderSync } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { moveSync, removeSync } from "../../files/held-file.ts";
-import { revisionList } from "../../progress/archive-file.ts";
+import { revisionList } from "../../teaching/progress/archive-file.ts";
 import { isClassOwner, type Owner } from "../connection/connection.ts";
 
 const recordVersion = 1;

@@ -1,7 +1,7 @@
 /** Call handlers for creating, handing in and marking assignments. */
 import type { CallName, CallReply, CallRequest } from "../../../contract/calls.ts";
-import { foldLog } from "../../../application/lesson/progress/lesson-work.ts";
-import type { WorkPool } from "../../assignment/work-pool.ts";
+import { foldLog } from "../../../teaching/lesson/progress/lesson-work.ts";
+import type { WorkPool } from "../../teaching/assignment/work-pool.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Owner } from "../connection/connection.ts";
 import type { AttachedSessions } from "../progress/attached-sessions.ts";

@@ -3,24 +3,24 @@
  * folder, in one subfolder per assignment.
  */
 
-import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallReply, CallRequest } from "../../../contract/calls.ts";
-import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { handInFileName } from "../../../teaching/assignment/hand-in.ts";
+import { describeReleaseForAssignment } from "../../../teaching/course/needed-release.ts";
 import {
 	type AssignedLesson,
 	createSeedTester,
 	listLessonWarnings,
 	makeAssignment,
 	type SeedTester,
-} from "../../assignment/new-assignment.ts";
-import { WorkPool } from "../../assignment/work-pool.ts";
-import { Drafts } from "../../course/drafts.ts";
-import { lessonIds, readListedLessonText, withLibraryLabs } from "../../lesson-catalog/lesson-catalog.ts";
-import { attachPickedPrograms, placePickedPictures } from "../../lesson-catalog/lesson-lab-files.ts";
-import type { MarkOptions } from "../../marking/class-marking.ts";
-import { MarkingFolder } from "../../marking/marking-folder.ts";
-import { WorkingCopies } from "../../marking/working-copies.ts";
+} from "../../teaching/assignment/new-assignment.ts";
+import { WorkPool } from "../../teaching/assignment/work-pool.ts";
+import { Drafts } from "../../teaching/course/drafts.ts";
+import { lessonIds, readListedLessonText, withLibraryLabs } from "../../teaching/lesson-catalog/lesson-catalog.ts";
+import { attachPickedPrograms, placePickedPictures } from "../../teaching/lesson-catalog/lesson-lab-files.ts";
+import type { MarkOptions } from "../../teaching/marking/class-marking.ts";
+import { MarkingFolder } from "../../teaching/marking/marking-folder.ts";
+import { WorkingCopies } from "../../teaching/marking/working-copies.ts";
 import type { ProgressListener } from "../../threads/worker-protocol.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";

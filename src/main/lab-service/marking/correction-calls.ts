@@ -1,12 +1,13 @@
 /** Call handlers for correcting an assignment of the library. */
-import { listUndecided, refuseCorrection } from "../../../application/assignment/correction/correction.ts";
+
 import type { CallRequest } from "../../../contract/calls.ts";
-import { contentIdOf } from "../../../application/lesson/editions/layout.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
-import { Drafts } from "../../course/drafts.ts";
-import { toOwnDocument } from "../../lesson-catalog/lesson-documents.ts";
-import { LibraryCorrection } from "../../marking/library-correction.ts";
-import { WorkingCopies } from "../../marking/working-copies.ts";
+import { listUndecided, refuseCorrection } from "../../../teaching/assignment/correction/correction.ts";
+import { contentIdOf } from "../../../teaching/lesson/editions/layout.ts";
+import { Drafts } from "../../teaching/course/drafts.ts";
+import { toOwnDocument } from "../../teaching/lesson-catalog/lesson-documents.ts";
+import { LibraryCorrection } from "../../teaching/marking/library-correction.ts";
+import { WorkingCopies } from "../../teaching/marking/working-copies.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import { loadAssignedLessons } from "./assignments.ts";
 import type { MarkingCallsDependencies } from "./marking-calls.ts";

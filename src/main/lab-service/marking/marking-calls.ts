@@ -2,25 +2,30 @@
 
 import { setImmediate } from "node:timers/promises";
 import { zipSync } from "fflate/browser";
-import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallName, CallReply, CallRequest } from "../../../contract/calls.ts";
-import { contentIdOf } from "../../../application/lesson/editions/layout.ts";
-import { deriveClassResults } from "../../../application/marking/class-results.ts";
-import { matchingColumns } from "../../../application/marking/gradebook-fill.ts";
-import { reconciliationTable } from "../../../application/marking/gradebooks.ts";
-import { readPlatformTable } from "../../../application/marking/platform-tables.ts";
 import { palettes } from "../../../drawing/palette.ts";
-import { Drafts } from "../../course/drafts.ts";
+import { handInFileName } from "../../../teaching/assignment/hand-in.ts";
+import { contentIdOf } from "../../../teaching/lesson/editions/layout.ts";
+import { deriveClassResults } from "../../../teaching/marking/class-results.ts";
+import { matchingColumns } from "../../../teaching/marking/gradebook-fill.ts";
+import { reconciliationTable } from "../../../teaching/marking/gradebooks.ts";
+import { readPlatformTable } from "../../../teaching/marking/platform-tables.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
-import { type AnswerRelease, assessRelease } from "../../marking/answer-release.ts";
-import { parseClassList } from "../../marking/class-list-file.ts";
-import type { ClassMarking } from "../../marking/class-marking.ts";
-import { drawDesign } from "../../marking/design-drawing.ts";
-import { generateFeedbackFiles } from "../../marking/feedback-page.ts";
-import { exportGradebook, exportNames, marksWorkbook, spreadsheetText } from "../../marking/gradebook-export.ts";
-import type { MarkingFolder } from "../../marking/marking-folder.ts";
-import { saveFailingRun } from "../../marking/program-marks.ts";
-import { decodeTable } from "../../marking/tables.ts";
+import { Drafts } from "../../teaching/course/drafts.ts";
+import { type AnswerRelease, assessRelease } from "../../teaching/marking/answer-release.ts";
+import { parseClassList } from "../../teaching/marking/class-list-file.ts";
+import type { ClassMarking } from "../../teaching/marking/class-marking.ts";
+import { drawDesign } from "../../teaching/marking/design-drawing.ts";
+import { generateFeedbackFiles } from "../../teaching/marking/feedback-page.ts";
+import {
+	exportGradebook,
+	exportNames,
+	marksWorkbook,
+	spreadsheetText,
+} from "../../teaching/marking/gradebook-export.ts";
+import type { MarkingFolder } from "../../teaching/marking/marking-folder.ts";
+import { saveFailingRun } from "../../teaching/marking/program-marks.ts";
+import { decodeTable } from "../../teaching/marking/tables.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { Assignments } from "./assignments.ts";

@@ -1,8 +1,8 @@
 /** Puts an opened backup into the library, or merges it with the assignment that is there. */
 import type { CallReply, CallRequest } from "../../../contract/calls.ts";
-import type { Backup } from "../../../application/marking/merge/backup.ts";
-import type { ClassMarking } from "../../marking/class-marking.ts";
-import { hasKey, readKeyIfValid } from "../../marking/key-file.ts";
+import type { Backup } from "../../../teaching/marking/merge/backup.ts";
+import type { ClassMarking } from "../../teaching/marking/class-marking.ts";
+import { hasKey, readKeyIfValid } from "../../teaching/marking/key-file.ts";
 import type { Assignments } from "./assignments.ts";
 
 type OpenOptions = Omit<CallRequest<"teaching.openKey">, "upload"> & { readonly signal: AbortSignal };

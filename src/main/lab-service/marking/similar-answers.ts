@@ -1,8 +1,8 @@
 /** Compares a class's answers for the window, on a thread of its own, so that marks can be saved meanwhile. */
-import { collectAnswers } from "../../../application/marking/similarity/class-answers.ts";
-import type { SimilarityReport } from "../../../application/marking/similarity/report.ts";
-import { WorkPool } from "../../assignment/work-pool.ts";
-import type { ClassMarking } from "../../marking/class-marking.ts";
+import { collectAnswers } from "../../../teaching/marking/similarity/class-answers.ts";
+import type { SimilarityReport } from "../../../teaching/marking/similarity/report.ts";
+import { WorkPool } from "../../teaching/assignment/work-pool.ts";
+import type { ClassMarking } from "../../teaching/marking/class-marking.ts";
 
 /**
  * @param signal ends the thread

@@ -1,6 +1,7 @@
 /** Finds the sessions that a learner's lesson logs link to, and never one of another learner. */
-import type { SessionLink } from "../../../application/lesson/progress/action-log.ts";
+
 import { QuorateError } from "../../../shared/errors.ts";
+import type { SessionLink } from "../../../teaching/lesson/progress/action-log.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { Owner } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";

@@ -2,12 +2,12 @@
 
 import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { type Assignment, assignmentId } from "../../../application/assignment/assignment.ts";
-import { newerAssignment } from "../../../application/assignment/lineage.ts";
 import type { AssignmentSummary } from "../../../contract/progress-calls.ts";
-import { hiddenFaultLabIds } from "../../../application/lesson/fault-questions.ts";
-import { runLabIds } from "../../../application/lesson/lab-ids.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { type Assignment, assignmentId } from "../../../teaching/assignment/assignment.ts";
+import { newerAssignment } from "../../../teaching/assignment/lineage.ts";
+import { hiddenFaultLabIds } from "../../../teaching/lesson/fault-questions.ts";
+import { runLabIds } from "../../../teaching/lesson/lab-ids.ts";
 import { readAssignmentFile } from "../../catalog/assignment-file.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";

@@ -1,10 +1,10 @@
 /** The service's record of a live or recorded run, and its view for windows. */
 
 import type { runView } from "../../../contract/views.ts";
-import type { SessionDetail } from "../../../shared/session/session.ts";
 import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, serialiseError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import type { SessionDetail } from "../../../shared/session/session.ts";
 import type { QueryResult } from "../../log-queries/log-reader.ts";
 import { planNeeds } from "../../run/plan-needs.ts";
 import type { LiveRun } from "./live-run.ts";

@@ -9,13 +9,7 @@ import {
 } from "../../../../test/support/programs/program-session.ts";
 import { TempFolder } from "../../../../test/support/temp-folder.ts";
 import type { CallReply } from "../../../contract/calls.ts";
-import {
-	type StepReply,
-	type StepView,
-	stepJsonCharsMax,
-	stepReply,
-} from "../../../contract/step-views.ts";
-import type { SessionDetail } from "../../../shared/session/session.ts";
+import { type StepReply, type StepView, stepJsonCharsMax, stepReply } from "../../../contract/step-views.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { compileLabText } from "../../../engine/run/recover-overrides.ts";
 import { registry as realRegistry, serviceTables } from "../../../os/registry.ts";
@@ -23,6 +17,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { attachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
+import type { SessionDetail } from "../../../shared/session/session.ts";
 import type { LogLocation } from "../../session-store/log-location.ts";
 import { OpenLogs } from "../open-logs.ts";
 import { toBoundedJson } from "./bounded-json.ts";

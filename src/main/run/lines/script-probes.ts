@@ -1,5 +1,10 @@
 /** Puts a probe before each statement of a JavaScript program, and around each `await` and `return`. Keeps the lines. */
-import { Scopes } from "../../../application/program-check/scopes.ts";
+
+import type { SandboxScript } from "../../../core/node-api.ts";
+import { countLeading } from "../../../shared/count-leading.ts";
+import { required } from "../../../shared/errors.ts";
+import { isJsonPath } from "../../../shared/program/source-path.ts";
+import { Scopes } from "../../../teaching/program-check/scopes.ts";
 import {
 	childOf,
 	errorName,
@@ -9,11 +14,7 @@ import {
 	parseFile,
 	type Syntax,
 	textOf,
-} from "../../../application/program-check/syntax.ts";
-import type { SandboxScript } from "../../../core/node-api.ts";
-import { countLeading } from "../../../shared/count-leading.ts";
-import { required } from "../../../shared/errors.ts";
-import { isJsonPath } from "../../../shared/program/source-path.ts";
+} from "../../../teaching/program-check/syntax.ts";
 import { scriptTracer } from "./script-tracer.ts";
 import type { FlowRecord } from "./trace-protocol.ts";
 

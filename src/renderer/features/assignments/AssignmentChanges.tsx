@@ -1,7 +1,7 @@
 /** Tells the student what the editions of a corrected assignment have changed. */
 import type { ReactElement } from "react";
-import type { Assignment } from "../../../application/assignment/assignment.ts";
-import { describeChanges } from "../../../application/assignment/correction/change-text.ts";
+import type { Assignment } from "../../../teaching/assignment/assignment.ts";
+import { describeChanges } from "../../../teaching/assignment/correction/change-text.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.assignment;

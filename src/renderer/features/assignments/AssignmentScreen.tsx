@@ -2,10 +2,10 @@
 
 import { CircleCheck, CircleDashed } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
-import { editionOf } from "../../../application/assignment/assignment.ts";
-import { assignCases } from "../../../application/assignment/student.ts";
-import { latestEditionIn } from "../../../application/lesson/editions/layout.ts";
-import { isDesign } from "../../../application/lesson/exercise.ts";
+import { editionOf } from "../../../teaching/assignment/assignment.ts";
+import { assignCases } from "../../../teaching/assignment/student.ts";
+import { latestEditionIn } from "../../../teaching/lesson/editions/layout.ts";
+import { isDesign } from "../../../teaching/lesson/exercise.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { describeDeadline } from "../../parts/DeadlineField.tsx";

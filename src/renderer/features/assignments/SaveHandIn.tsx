@@ -2,8 +2,8 @@
 
 import { Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import type { Assignment } from "../../../application/assignment/assignment.ts";
 import { describeAttachments } from "../../../shared/session/attachment-text.ts";
+import type { Assignment } from "../../../teaching/assignment/assignment.ts";
 import { isDesktop } from "../../connection/transport.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";

@@ -1,14 +1,9 @@
 /** Asks for the student's name and number. If either is known, offers to continue the earlier work. */
 import { Play } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import type { Assignment } from "../../../application/assignment/assignment.ts";
-import { describeGroupSize, exceedsGroupSize, fullNamesIn } from "../../../application/assignment/student.ts";
-import {
-	findKnownStudents,
-	hasWork,
-	isSameName,
-	type LearnerChoice,
-} from "../../../application/learner/learner-names.ts";
+import { findKnownStudents, hasWork, isSameName, type LearnerChoice } from "../../../contract/learner-names.ts";
+import type { Assignment } from "../../../teaching/assignment/assignment.ts";
+import { describeGroupSize, exceedsGroupSize, fullNamesIn } from "../../../teaching/assignment/student.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";

@@ -1,7 +1,7 @@
 /** The Measure dialog: the questions that fit the open run's lab, beside the curve that answers the chosen one. */
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { type OfferedQuestion, type QuestionKind, questionTexts } from "../../../shared/batch/question.ts";
 import type { CallReply } from "../../../contract/calls.ts";
+import { type OfferedQuestion, type QuestionKind, questionTexts } from "../../../shared/batch/question.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
 import { withoutAmpersand } from "../../../shared/shell/ampersand.ts";
 import { useApp, useRun } from "../../parts/context.ts";

@@ -1,7 +1,7 @@
 /** The "Find a failure" dialog: searches the open run's lab for faults that make a check fail. */
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
 import type { CallReply } from "../../../contract/calls.ts";
+import { labSearchSpec } from "../../../shared/batch/test-spec.ts";
 import { type FaultKind, faultKindInfo, faultKinds } from "../../../shared/search/fault-kinds.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { useApp, useRun } from "../../parts/context.ts";

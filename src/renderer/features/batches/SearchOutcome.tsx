@@ -1,8 +1,8 @@
 /** The progress of a search, the failure that it found, or what it tried. */
 
 import type { ReactElement } from "react";
-import { causeLines, causeNotes, failsUnchanged, failureHeadline } from "../../../shared/batch/cause-text.ts";
 import type { SearchView } from "../../../contract/batch-calls.ts";
+import { causeLines, causeNotes, failsUnchanged, failureHeadline } from "../../../shared/batch/cause-text.ts";
 import { failureSentence } from "../../../shared/failure-text/failure-text.ts";
 import { faultKindInfo } from "../../../shared/search/fault-kinds.ts";
 import type { SearchFailure, SearchResult } from "../../../shared/search/search-spec.ts";

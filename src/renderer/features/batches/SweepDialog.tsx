@@ -1,8 +1,8 @@
 /** The sweep dialog: runs the open run's lab with many seeds and values of its settings. */
 
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import { differsOnlyInSeeds, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import type { Catalogue } from "../../../lab-editor/model.ts";
+import { differsOnlyInSeeds, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import { contentLines } from "../../../shared/text/typed-text.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";

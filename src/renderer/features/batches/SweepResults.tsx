@@ -2,11 +2,11 @@
 
 import { Download, Plus } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
+import type { SweepView } from "../../../contract/batch-calls.ts";
+import { serviceProfiles } from "../../../os/profiles.ts";
 import { inconclusiveResults, rowResultLabels } from "../../../shared/batch/sweep-row.ts";
 import { combinationCount, runCount, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import { windowLimits } from "../../../shared/batch/window-limits.ts";
-import type { SweepView } from "../../../contract/batch-calls.ts";
-import { serviceProfiles } from "../../../os/profiles.ts";
 import { valueTitle } from "../../../shared/check/check-sentence.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";

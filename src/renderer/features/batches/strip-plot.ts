@@ -5,10 +5,10 @@
 import "../../drawing/language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import type { RowResult } from "../../../shared/batch/sweep-row.ts";
 import { runCount } from "../../../shared/batch/sweep-spec.ts";
 import { formatShare } from "../../../shared/batch/sweep-summary.ts";
-import type { Point } from "../../../drawing/geometry/points.ts";
 import { required } from "../../../shared/errors.ts";
 import { chartFontPx, sansFont } from "../../drawing/fonts.ts";
 import { textScale } from "../../state/text-size.ts";

@@ -1,7 +1,7 @@
 /** The lessons, labs and assignments that a teacher can put into a course, with the teacher's own first. */
 
 import { type ReactElement, useState } from "react";
-import { type CourseItem, hasItem } from "../../../application/course/course.ts";
+import { type CourseItem, hasItem } from "../../../teaching/course/course.ts";
 import { useApp } from "../../parts/context.ts";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { useStore } from "../../state/store.ts";

@@ -1,9 +1,9 @@
 /** The parts of a picker of material, which courses and assignments share: a search, and the offers to tick. */
 
 import type { ReactElement } from "react";
-import type { CourseItem } from "../../../application/course/course.ts";
-import { ownFirst, positionOnPath } from "../../../application/lesson/lesson-order.ts";
 import { createWordFilter } from "../../../shared/text/word-filter.ts";
+import type { CourseItem } from "../../../teaching/course/course.ts";
+import { ownFirst, positionOnPath } from "../../../teaching/lesson/lesson-order.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.coursePlan;

@@ -1,9 +1,9 @@
 /** A course's title and ordered material, and the findings of its check. */
 import { ArrowDown, ArrowUp, CalendarClock, Pencil, Send, X } from "lucide-react";
 import { type MouseEvent, type ReactElement, useState } from "react";
-import { formatDeadline } from "../../../application/assignment/deadline.ts";
-import { type CourseItem, courseLimits, itemKey } from "../../../application/course/course.ts";
-import type { CoursePlan } from "../../../application/course/course-plan.ts";
+import { formatDeadline } from "../../../teaching/assignment/deadline.ts";
+import { type CourseItem, courseLimits, itemKey } from "../../../teaching/course/course.ts";
+import type { CoursePlan } from "../../../teaching/course/course-plan.ts";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { useStore } from "../../state/store.ts";

@@ -5,11 +5,7 @@
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { adjustableField, defaultField } from "../../../lab-editor/edits/parameter-edits.ts";
 import { isJitter, quantityOf } from "../../../lab-editor/forms/field-quantity.ts";
-import {
-	canAnswerSetting,
-	type NodeTest,
-	targetOptions,
-} from "../../../lab-editor/forms/target-options.ts";
+import { canAnswerSetting, type NodeTest, targetOptions } from "../../../lab-editor/forms/target-options.ts";
 import type { Field, Outline } from "../../../lab-editor/model.ts";
 import { entryOfPath } from "../../../lab-editor/outline.ts";
 import { asList, isRawMap, rawAt, stringsAt } from "../../../lab-editor/raw-data.ts";

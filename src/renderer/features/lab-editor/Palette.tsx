@@ -22,6 +22,8 @@ import {
 	Vote,
 } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useMemo, useState } from "react";
+import { palettes } from "../../../drawing/palette.ts";
+import { nodeSymbolUrl } from "../../../drawing/topology/node-symbol.ts";
 import { paletteParts } from "../../../lab-editor/palette/palette.ts";
 import {
 	type PaletteEntry,
@@ -29,8 +31,6 @@ import {
 	type PaletteSection,
 	paletteEntries,
 } from "../../../lab-editor/palette/palette-entries.ts";
-import { palettes } from "../../../drawing/palette.ts";
-import { nodeSymbolUrl } from "../../../drawing/topology/node-symbol.ts";
 import { serviceCategories } from "../../../shared/lab/service-categories.ts";
 import { searchItems } from "../../../shared/text/keyword-search.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";

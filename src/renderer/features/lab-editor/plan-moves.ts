@@ -1,8 +1,8 @@
 /** Turns drags and drops on the plan into edits, such that everything else stays where it is drawn. Pure. */
 
-import type { LabEdit, Point as Position } from "../../../lab-editor/model.ts";
 import { centreOf, contains, inflate, nearestIn } from "../../../drawing/geometry/boxes.ts";
 import { distance, type Point } from "../../../drawing/geometry/points.ts";
+import type { LabEdit, Point as Position } from "../../../lab-editor/model.ts";
 import {
 	freePoint,
 	minus,

@@ -3,12 +3,12 @@
  * their own. Pure.
  */
 
-import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../lab-editor/model.ts";
 import { type Box, boxAround, contains, inflate, type Size } from "../../../drawing/geometry/boxes.ts";
 import { distance, type Point } from "../../../drawing/geometry/points.ts";
 import { toCanvas, toUnit } from "../../../drawing/topology/topology-layout.ts";
 import { centroid } from "../../../drawing/topology/topology-model.ts";
 import { circlePoints, type Ring } from "../../../drawing/topology/wiring-layout/rings.ts";
+import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../lab-editor/model.ts";
 
 /** One vertex, or in a large lab the members of a group that share a region. */
 export type Members = readonly [OutlineVertex, ...OutlineVertex[]];

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { type Box, centreOf, contains } from "../../../drawing/geometry/boxes.ts";
+import { distance, type Point } from "../../../drawing/geometry/points.ts";
+import { centroid } from "../../../drawing/topology/topology-model.ts";
 import { applyEdit } from "../../../lab-editor/edits/apply-edit.ts";
 import type { LabEdit, Outline } from "../../../lab-editor/model.ts";
 import { readOutline } from "../../../lab-editor/outline.ts";
 import { labTemplates } from "../../../lab-editor/palette/templates.ts";
-import { type Box, centreOf, contains } from "../../../drawing/geometry/boxes.ts";
-import { distance, type Point } from "../../../drawing/geometry/points.ts";
-import { centroid } from "../../../drawing/topology/topology-model.ts";
 import { serviceProfiles } from "../../../os/profiles.ts";
 import { dropAt, moveEdits, planMove } from "./plan-moves.ts";
 import { buildScene, type PlanScene, type SceneNode } from "./plan-scene.ts";

@@ -1,7 +1,5 @@
 /** Places the parts of a lab's outline with the shared topology layout. Pure. */
 
-import type { Outline, OutlineEdge, OutlineVertex } from "../../../lab-editor/model.ts";
-import { latencyLabel } from "../../../lab-editor/outline.ts";
 import {
 	type Box,
 	boundingBox,
@@ -27,6 +25,8 @@ import {
 import { buildModel, centroid } from "../../../drawing/topology/topology-model.ts";
 import { findRings } from "../../../drawing/topology/wiring-layout/rings.ts";
 import { hintedPositions } from "../../../drawing/topology/wiring-layout/unit-positions.ts";
+import type { Outline, OutlineEdge, OutlineVertex } from "../../../lab-editor/model.ts";
+import { latencyLabel } from "../../../lab-editor/outline.ts";
 import { type Members, minus, placeSymbols, type SymbolPlace, smallestFrame, toPoint } from "./plan-places.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LinkEnds } from "./state/plan-picking.ts";

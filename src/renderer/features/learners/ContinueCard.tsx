@@ -2,7 +2,7 @@
 import { ArrowRight } from "lucide-react";
 import type { ReactElement } from "react";
 import { flushSync } from "react-dom";
-import { knownNames } from "../../../application/learner/learner-names.ts";
+import { knownNames } from "../../../contract/learner-names.ts";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
 import { strings } from "../../strings.ts";

@@ -1,7 +1,7 @@
 /** For shared computers: saves the learner's work in one file, and removes it once they confirm having that file. */
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { ownerIdOf } from "../../../application/learner/learner-names.ts";
+import { ownerIdOf } from "../../../contract/learner-names.ts";
 import { removeLearner, saveLearnerArchive } from "../../app/learner-transfer.ts";
 import { isDesktop } from "../../connection/transport.ts";
 import { useCapability } from "../../parts/capabilities.ts";

@@ -1,6 +1,6 @@
 /** Tells a returning student why their sessions are not listed yet. */
 import type { ReactElement } from "react";
-import { ownerIdOf } from "../../../application/learner/learner-names.ts";
+import { ownerIdOf } from "../../../contract/learner-names.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";

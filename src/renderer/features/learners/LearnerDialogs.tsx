@@ -2,10 +2,10 @@
 
 import { Play } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
+import { isSameName, type LearnerChoice, searchLearners } from "../../../contract/learner-names.ts";
 import { normaliseNames, progressLimits } from "../../../contract/progress-calls.ts";
-import { isSameName, type LearnerChoice, searchLearners } from "../../../application/learner/learner-names.ts";
-import { lessonLimits } from "../../../application/lesson/lesson.ts";
-import type { LessonPart } from "../../../application/lesson/step-count.ts";
+import { lessonLimits } from "../../../teaching/lesson/lesson.ts";
+import type { LessonPart } from "../../../teaching/lesson/step-count.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";

@@ -1,7 +1,7 @@
 /** List of learners to continue as. Progress and save time distinguish equal names. */
 import { Users } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
-import { knownNames, type LearnerChoice } from "../../../application/learner/learner-names.ts";
+import { knownNames, type LearnerChoice } from "../../../contract/learner-names.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.learner;

@@ -2,7 +2,7 @@
 
 import { Download, ListChecks, Save, Undo2 } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
-import { titleOf } from "../../../application/lesson-editor/lesson-document.ts";
+import { titleOf } from "../../../teaching/lesson-editor/lesson-document.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";

@@ -1,6 +1,6 @@
 /** The students' page for the step under the cursor, and the button that records a task's solution. */
 import { type ReactElement, useState } from "react";
-import { recordedSolution } from "../../../application/lesson-editor/solutions.ts";
+import { recordedSolution } from "../../../teaching/lesson-editor/solutions.ts";
 import { useStore } from "../../state/store.ts";
 import { LessonScreen } from "../lessons/LessonScreen.tsx";
 import type { LessonController } from "../lessons/state/lesson-controller.ts";

@@ -3,8 +3,8 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Plus, Trash2 } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
-import { exampleKinds } from "../../../application/lesson-editor/examples.ts";
-import { lessonFileName } from "../../../application/lesson-editor/lesson-document.ts";
+import { exampleKinds } from "../../../teaching/lesson-editor/examples.ts";
+import { lessonFileName } from "../../../teaching/lesson-editor/lesson-document.ts";
 import { useFilePicker } from "../../parts/FilePicker.tsx";
 import { MenuItem } from "../../parts/Menu.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";

@@ -1,8 +1,8 @@
 /** Tells a student which of their work a new edition of the lesson has affected. */
 
 import type { ReactElement } from "react";
-import type { BlockProgress } from "../../../application/lesson/progress/progress.ts";
-import { findKind } from "../../../application/lesson/questions/question-kinds.ts";
+import type { BlockProgress } from "../../../teaching/lesson/progress/progress.ts";
+import { findKind } from "../../../teaching/lesson/questions/question-kinds.ts";
 import { strings } from "../../strings.ts";
 import { Feedback } from "./blocks/Feedback.tsx";
 import { useLesson, useLessonState } from "./context.ts";

@@ -1,7 +1,7 @@
 /** The summary's experiment, with the button that opens its lab in free play. */
 import { Play } from "lucide-react";
 import type { ReactElement } from "react";
-import type { Lesson } from "../../../application/lesson/lesson.ts";
+import type { Lesson } from "../../../teaching/lesson/lesson.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { viewsForPlan } from "../../views/registry.ts";

@@ -1,13 +1,8 @@
 /** Lets the student choose the language of an exercise that allows two, and says which of the two programs counts. */
 import type { ReactElement } from "react";
-import {
-	answeredProgram,
-	languageNames,
-	languagesOf,
-	type ProgramBlock,
-} from "../../../application/lesson/exercise.ts";
-import { editorLanguage, isTouched } from "../../../application/lesson/progress/stages.ts";
 import { languageOf, type ProgramLanguage } from "../../../shared/program/language.ts";
+import { answeredProgram, languageNames, languagesOf, type ProgramBlock } from "../../../teaching/lesson/exercise.ts";
+import { editorLanguage, isTouched } from "../../../teaching/lesson/progress/stages.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";

@@ -1,6 +1,6 @@
 /** The summary's note for the lecture: the standard names, the assumptions, the rule and a reference. */
 import type { ReactElement } from "react";
-import type { Lesson } from "../../../application/lesson/lesson.ts";
+import type { Lesson } from "../../../teaching/lesson/lesson.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { strings } from "../../strings.ts";
 import { LessonText } from "./LessonText.tsx";

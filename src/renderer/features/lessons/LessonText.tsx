@@ -1,10 +1,10 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
 
 import { createContext, type ReactElement, type ReactNode, useContext } from "react";
-import { programBlocksOf } from "../../../application/lesson/exercise.ts";
-import { earlierStepIndex } from "../../../application/lesson/progress/earlier-question.ts";
-import type { StepProgress } from "../../../application/lesson/progress/progress.ts";
-import { parseTimeLink } from "../../../application/lesson/text/lesson-text.ts";
+import { programBlocksOf } from "../../../teaching/lesson/exercise.ts";
+import { earlierStepIndex } from "../../../teaching/lesson/progress/earlier-question.ts";
+import type { StepProgress } from "../../../teaching/lesson/progress/progress.ts";
+import { parseTimeLink } from "../../../teaching/lesson/text/lesson-text.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";

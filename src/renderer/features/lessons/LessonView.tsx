@@ -1,6 +1,6 @@
 /** Chooses the drawing that a `show` block or a walkthrough names. */
 import { type ReactElement, useMemo } from "react";
-import type { BlockOf } from "../../../application/lesson/lesson.ts";
+import type { BlockOf } from "../../../teaching/lesson/lesson.ts";
 import { RunContext } from "../../parts/context.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";

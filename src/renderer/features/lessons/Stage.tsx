@@ -1,10 +1,10 @@
 /** The right side of a lesson: the drawings of the run, each under its heading. */
 import { CirclePause, CirclePlay, SkipForward } from "lucide-react";
 import { type MouseEvent, type ReactElement, type ReactNode, useMemo, useRef, useState } from "react";
-import type { BlockOf } from "../../../application/lesson/lesson.ts";
-import { findOpenBlock, type StepProgress } from "../../../application/lesson/progress/progress.ts";
-import { isSameState, type RunPoint } from "../../../application/lesson/progress/simulation.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
+import type { BlockOf } from "../../../teaching/lesson/lesson.ts";
+import { findOpenBlock, type StepProgress } from "../../../teaching/lesson/progress/progress.ts";
+import { isSameState, type RunPoint } from "../../../teaching/lesson/progress/simulation.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";

@@ -2,10 +2,10 @@
 
 import { ArrowLeft, X } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useContext, useEffect, useRef } from "react";
-import { isDesign, labTextOf, type ProgramBlock, programBlocksOf } from "../../../application/lesson/exercise.ts";
-import { type BlockProgress, isRunBlock } from "../../../application/lesson/progress/progress.ts";
-import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
-import { requiredStepCount } from "../../../application/lesson/step-count.ts";
+import { isDesign, labTextOf, type ProgramBlock, programBlocksOf } from "../../../teaching/lesson/exercise.ts";
+import { type BlockProgress, isRunBlock } from "../../../teaching/lesson/progress/progress.ts";
+import { isQuestion } from "../../../teaching/lesson/questions/question-kinds.ts";
+import { requiredStepCount } from "../../../teaching/lesson/step-count.ts";
 import { FoldButton } from "../../parts/FoldButton.tsx";
 import { isFocusLost } from "../../parts/focus.ts";
 import { Scroll } from "../../parts/Scroll.tsx";

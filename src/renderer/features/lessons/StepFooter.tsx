@@ -12,11 +12,11 @@ import {
 	SkipForward,
 } from "lucide-react";
 import type { ReactElement } from "react";
-import { isDesign } from "../../../application/lesson/exercise.ts";
-import type { LessonBlock } from "../../../application/lesson/lesson.ts";
-import { findOpenBlock, isTaskBlock } from "../../../application/lesson/progress/progress.ts";
-import { buildNextStepActions } from "../../../application/lesson/progress/student-actions.ts";
-import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
+import { isDesign } from "../../../teaching/lesson/exercise.ts";
+import type { LessonBlock } from "../../../teaching/lesson/lesson.ts";
+import { findOpenBlock, isTaskBlock } from "../../../teaching/lesson/progress/progress.ts";
+import { buildNextStepActions } from "../../../teaching/lesson/progress/student-actions.ts";
+import { isQuestion } from "../../../teaching/lesson/questions/question-kinds.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { viewOf } from "./blocks/question-views.ts";

@@ -5,8 +5,8 @@
 
 import { ArrowLeft, ArrowRight, Check, RotateCcw } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef, useState } from "react";
-import { programBlocksOf } from "../../../application/lesson/exercise.ts";
-import { extraPartTitle, type LessonListing } from "../../../application/lesson/lesson-listing.ts";
+import { programBlocksOf } from "../../../teaching/lesson/exercise.ts";
+import { extraPartTitle, type LessonListing } from "../../../teaching/lesson/lesson-listing.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";

@@ -1,7 +1,7 @@
 /** The timeline below a lesson's drawing. In a walkthrough, it grows with the sentences. */
 import { type ReactElement, useMemo } from "react";
-import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import type { BlockOf } from "../../../teaching/lesson/lesson.ts";
 import { strings } from "../../strings.ts";
 import { SpaceTimeDiagram, timelineQuery } from "../../views/drawing/SpaceTimeDiagram.tsx";
 import { useLogQuery } from "../../views/drawing/use-log-query.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/runs/lab-run.ts";
-import type { LessonProgress } from "../../../application/lesson/progress/progress.ts";
-import { readLesson } from "../../../main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { LessonProgress } from "../../../teaching/lesson/progress/progress.ts";
 import { Store } from "../../state/store.ts";
 import { isFaultHidden, withoutEventLog, withoutHiddenFault } from "./hidden-fault.ts";
 import type { LessonRun } from "./state/lesson-run.ts";

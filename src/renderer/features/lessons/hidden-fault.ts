@@ -3,10 +3,10 @@
  * links. Symptoms, such as unanswered messages, stay visible.
  */
 
-import { hasOpenFaultQuestion } from "../../../application/lesson/fault-questions.ts";
-import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { noNodeFaults } from "../../../shared/events/node-faults.ts";
 import { ratePeriodAt, unchangedHardware } from "../../../shared/events/snapshot.ts";
+import { hasOpenFaultQuestion } from "../../../teaching/lesson/fault-questions.ts";
+import type { BlockOf } from "../../../teaching/lesson/lesson.ts";
 import type { Store } from "../../state/store.ts";
 import type { RunController } from "../run/state/run-controller.ts";
 import type { RunState } from "../run/state/run-state.ts";

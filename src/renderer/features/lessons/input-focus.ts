@@ -1,6 +1,6 @@
 /** Moves the keyboard focus within the lesson page: to the input that the step waits for, and back to a node. */
 import { type RefObject, useEffect, useRef } from "react";
-import { findOpenBlock } from "../../../application/lesson/progress/progress.ts";
+import { findOpenBlock } from "../../../teaching/lesson/progress/progress.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import type { LessonController } from "./state/lesson-controller.ts";
 import { showFrom } from "./text-scroll.ts";

@@ -1,7 +1,7 @@
 /** Selects the drawings and charts of a step, and the state of the run that each of their headings describes. Pure. */
-import type { BlockOf } from "../../../application/lesson/lesson.ts";
-import { type BlockProgress, findOpenBlock, type StepProgress } from "../../../application/lesson/progress/progress.ts";
-import { canContinueTo, isSameState, type RunPoint } from "../../../application/lesson/progress/simulation.ts";
+import type { BlockOf } from "../../../teaching/lesson/lesson.ts";
+import { type BlockProgress, findOpenBlock, type StepProgress } from "../../../teaching/lesson/progress/progress.ts";
+import { canContinueTo, isSameState, type RunPoint } from "../../../teaching/lesson/progress/simulation.ts";
 import type { RunState } from "../run/state/run-state.ts";
 import { isFaultHidden } from "./hidden-fault.ts";
 import { findAnnouncedRun, findOpeningPicture } from "./state/announced-run.ts";

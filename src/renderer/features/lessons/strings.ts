@@ -1,8 +1,8 @@
 /** UI strings for the lesson page. */
 
-import type { Selected } from "../../../application/lesson/progress/selection.ts";
 import type { NodeNoun } from "../../../shared/plan/node-noun.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import type { Selected } from "../../../teaching/lesson/progress/selection.ts";
 
 export const lessonStrings = {
 	lesson: {

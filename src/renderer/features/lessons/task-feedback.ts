@@ -1,5 +1,5 @@
 /** The sentences that tell a student why an open task is not done. Pure. */
-import type { BlockProgress, DeadEnd } from "../../../application/lesson/progress/progress.ts";
+import type { BlockProgress, DeadEnd } from "../../../teaching/lesson/progress/progress.ts";
 import { strings } from "../../strings.ts";
 import type { LessonState } from "./state/lesson-state.ts";
 

@@ -1,8 +1,8 @@
 /** Scrolls a step's text, so that what the student should read next is on the screen. */
 
 import { type RefObject, useLayoutEffect, useRef } from "react";
-import type { StepProgress } from "../../../application/lesson/progress/progress.ts";
 import { assert } from "../../../shared/errors.ts";
+import type { StepProgress } from "../../../teaching/lesson/progress/progress.ts";
 import { scrollIntoView } from "../../parts/scroll-into-view.ts";
 import { openBlockIndex } from "./state/step-view.ts";
 

@@ -1,7 +1,7 @@
 /** Hook for the scales of a `try` block's slider and plot. */
 import { useEffect, useState } from "react";
-import type { BlockOf } from "../../../application/lesson/lesson.ts";
-import { requestScales, type TryScales } from "../../../application/lesson/progress/try-scales.ts";
+import type { BlockOf } from "../../../teaching/lesson/lesson.ts";
+import { requestScales, type TryScales } from "../../../teaching/lesson/progress/try-scales.ts";
 import { useApp } from "../../parts/context.ts";
 import { useLesson } from "./context.ts";
 

@@ -1,13 +1,13 @@
 /** Dialog that corrects one question of the answer key, or an earlier version of it, and marks the hand-ins again. */
 
 import { type ReactElement, useState } from "react";
-import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
+import { plainLine } from "../../../teaching/lesson/text/lesson-text.ts";
 import {
 	type CorrectableQuestion,
 	describeVersion,
 	findUndecided,
-} from "../../../application/marking/correctable-questions.ts";
-import type { KeyCorrection } from "../../../application/marking/key-correction.ts";
+} from "../../../teaching/marking/correctable-questions.ts";
+import type { KeyCorrection } from "../../../teaching/marking/key-correction.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PicturesContext } from "../../parts/LessonPicture.tsx";

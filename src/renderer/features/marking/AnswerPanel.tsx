@@ -2,15 +2,15 @@
 
 import { ArrowRight } from "lucide-react";
 import { Fragment, type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
-import { editionNote } from "../../../application/assignment/correction/change-text.ts";
-import { languageNames } from "../../../application/lesson/exercise.ts";
-import { storedLanguage } from "../../../application/lesson/progress/action-log.ts";
-import { findKind } from "../../../application/lesson/questions/question-kinds.ts";
-import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
-import { type StudentResult, studentLabel } from "../../../application/marking/class-results.ts";
-import { describeCost } from "../../../application/marking/feedback-text.ts";
-import { describeLateness } from "../../../application/marking/lateness.ts";
-import { markingLimits } from "../../../application/marking/records.ts";
+import { editionNote } from "../../../teaching/assignment/correction/change-text.ts";
+import { languageNames } from "../../../teaching/lesson/exercise.ts";
+import { storedLanguage } from "../../../teaching/lesson/progress/action-log.ts";
+import { findKind } from "../../../teaching/lesson/questions/question-kinds.ts";
+import type { Mark, MarkFields } from "../../../teaching/marking/attempts.ts";
+import { type StudentResult, studentLabel } from "../../../teaching/marking/class-results.ts";
+import { describeCost } from "../../../teaching/marking/feedback-text.ts";
+import { describeLateness } from "../../../teaching/marking/lateness.ts";
+import { markingLimits } from "../../../teaching/marking/records.ts";
 import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { isFocusLost } from "../../parts/focus.ts";

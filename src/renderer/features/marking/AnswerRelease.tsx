@@ -1,7 +1,7 @@
 /** Says whether the students' feedback has the answers, and lets the teacher release or hide them. */
 import { type ReactElement, useEffect, useState } from "react";
 import type { CallReply } from "../../../contract/calls.ts";
-import { withheldParts } from "../../../application/marking/gradebooks.ts";
+import { withheldParts } from "../../../teaching/marking/gradebooks.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";

@@ -1,6 +1,6 @@
 /** The teacher's comment on an answer, as a combobox that offers earlier comments. */
 import { type KeyboardEvent, type ReactElement, useId, useState } from "react";
-import { markingLimits } from "../../../application/marking/records.ts";
+import { markingLimits } from "../../../teaching/marking/records.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.marking;

@@ -1,7 +1,7 @@
 /** The form that corrects one version of a question: its answer and tolerance. */
 import { type ReactElement, type ReactNode, useId, useState } from "react";
-import type { CorrectableQuestion, QuestionCase } from "../../../application/marking/correctable-questions.ts";
-import { correctionCharsMax, type KeyCorrection } from "../../../application/marking/key-correction.ts";
+import type { CorrectableQuestion, QuestionCase } from "../../../teaching/marking/correctable-questions.ts";
+import { correctionCharsMax, type KeyCorrection } from "../../../teaching/marking/key-correction.ts";
 import { Decision } from "../../parts/ChangeDecisions.tsx";
 import { useApp } from "../../parts/context.ts";
 import { PlainText } from "../../parts/PlainText.tsx";

@@ -1,8 +1,8 @@
 /** Shows whose points a correction of the key will change, before it is made. */
 import { type ReactElement, useEffect, useState } from "react";
-import type { Correction } from "../../../application/marking/key-correction.ts";
-import type { TotalChange } from "../../../application/marking/records.ts";
 import { errorSentences, QuorateError } from "../../../shared/errors.ts";
+import type { Correction } from "../../../teaching/marking/key-correction.ts";
+import type { TotalChange } from "../../../teaching/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 

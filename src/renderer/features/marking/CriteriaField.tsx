@@ -3,8 +3,8 @@
 import { Trash2 } from "lucide-react";
 import { type FocusEvent, type KeyboardEvent, type ReactElement, type Ref, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { roundPoints } from "../../../application/assignment/key-criteria.ts";
-import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
+import { roundPoints } from "../../../teaching/assignment/key-criteria.ts";
+import type { Mark, MarkFields } from "../../../teaching/marking/attempts.ts";
 import {
 	areAllDeductions,
 	type Criterion,
@@ -14,8 +14,8 @@ import {
 	parseCriterionPoints,
 	reachablePoints,
 	selectTicks,
-} from "../../../application/marking/criteria.ts";
-import { markingLimits } from "../../../application/marking/records.ts";
+} from "../../../teaching/marking/criteria.ts";
+import { markingLimits } from "../../../teaching/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { strings } from "../../strings.ts";

@@ -1,6 +1,6 @@
 /** The buttons that act on many files: saving their list, excluding stray ones, and removing all with the marks. */
 import { type ReactElement, useMemo, useRef, useState } from "react";
-import { planStrayExclusions } from "../../../application/marking/stray-hand-ins.ts";
+import { planStrayExclusions } from "../../../teaching/marking/stray-hand-ins.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";

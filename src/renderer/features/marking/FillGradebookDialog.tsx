@@ -1,8 +1,8 @@
 /** Dialog that saves marks for a learning platform: into a gradebook CSV that the teacher downloaded, or a new one. */
 import { type ReactElement, useState } from "react";
 import type { CallReply, CallRequest } from "../../../contract/calls.ts";
-import type { Gradebook } from "../../../application/marking/gradebooks.ts";
-import { markingLimits } from "../../../application/marking/records.ts";
+import type { Gradebook } from "../../../teaching/marking/gradebooks.ts";
+import { markingLimits } from "../../../teaching/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";

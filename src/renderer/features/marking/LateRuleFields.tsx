@@ -1,7 +1,7 @@
 /** The fields of a late penalty and a grace period, for an assignment or a course. */
 import { type ReactElement, useState } from "react";
-import { type LatePenalty, type LateRule, markingLimits, parsePoints } from "../../../application/marking/records.ts";
-import { parseGracePeriod } from "../../../application/marking/rules.ts";
+import { type LatePenalty, type LateRule, markingLimits, parsePoints } from "../../../teaching/marking/records.ts";
+import { parseGracePeriod } from "../../../teaching/marking/rules.ts";
 import { strings } from "../../strings.ts";
 import { PointsInput } from "./PointsField.tsx";
 

@@ -1,9 +1,9 @@
 /** Lists the late hand-ins and the extensions of an assignment, and lets the teacher add any student. */
 import { type ReactElement, type SyntheticEvent, useState } from "react";
-import { createUnlistedStudent, resolveStudent } from "../../../application/marking/authorship.ts";
-import { type StudentResult, studentLabel } from "../../../application/marking/class-results.ts";
-import { describeLateness, type Extension } from "../../../application/marking/lateness.ts";
-import { markingLimits, type Student } from "../../../application/marking/records.ts";
+import { createUnlistedStudent, resolveStudent } from "../../../teaching/marking/authorship.ts";
+import { type StudentResult, studentLabel } from "../../../teaching/marking/class-results.ts";
+import { describeLateness, type Extension } from "../../../teaching/marking/lateness.ts";
+import { markingLimits, type Student } from "../../../teaching/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { PointsInput } from "./PointsField.tsx";

@@ -1,8 +1,8 @@
 /** The levels of a marked program, for the teacher: the result of each, and why a failed one failed. */
 import { ChevronDown, CircleCheck, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
-import { levelShareText, levelsSummary } from "../../../application/assignment/level-credit.ts";
-import type { MarkedLevel } from "../../../application/assignment/points.ts";
+import { levelShareText, levelsSummary } from "../../../teaching/assignment/level-credit.ts";
+import type { MarkedLevel } from "../../../teaching/assignment/points.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { Explanation } from "../../parts/Evidence.tsx";
 import { strings } from "../../strings.ts";

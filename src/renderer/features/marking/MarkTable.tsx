@@ -2,15 +2,15 @@
 
 import { Check, CircleDot, Clock, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
-import { isRefusedDesign, type QuestionMark } from "../../../application/assignment/points.ts";
-import { isQuestionKind, kindOf } from "../../../application/lesson/questions/question-kinds.ts";
+import { isRefusedDesign, type QuestionMark } from "../../../teaching/assignment/points.ts";
+import { isQuestionKind, kindOf } from "../../../teaching/lesson/questions/question-kinds.ts";
 import {
 	type ClassResults,
 	describeOpenAnswers,
 	type StudentResult,
 	studentLabel,
-} from "../../../application/marking/class-results.ts";
-import type { Lateness } from "../../../application/marking/lateness.ts";
+} from "../../../teaching/marking/class-results.ts";
+import type { Lateness } from "../../../teaching/marking/lateness.ts";
 import { SortHeader, type TableView } from "../../parts/TableView.tsx";
 import { strings } from "../../strings.ts";
 import type { Marking, MarkingState } from "./state/marking.ts";

@@ -1,10 +1,10 @@
 /** What stands above the marking table: the state of the class, its warnings, its actions and the search. */
 
 import type { ReactElement } from "react";
-import { fileStatuses, formatStatusCounts, type StudentResult } from "../../../application/marking/class-results.ts";
-import { findUndecided } from "../../../application/marking/correctable-questions.ts";
-import { describeRules } from "../../../application/marking/rules.ts";
-import { hasUnusedClassList } from "../../../application/marking/worksheet-age.ts";
+import { fileStatuses, formatStatusCounts, type StudentResult } from "../../../teaching/marking/class-results.ts";
+import { findUndecided } from "../../../teaching/marking/correctable-questions.ts";
+import { describeRules } from "../../../teaching/marking/rules.ts";
+import { hasUnusedClassList } from "../../../teaching/marking/worksheet-age.ts";
 import { useApp } from "../../parts/context.ts";
 import { TableSearch, type TableView } from "../../parts/TableView.tsx";
 import { strings } from "../../strings.ts";

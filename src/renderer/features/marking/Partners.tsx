@@ -1,12 +1,7 @@
 /** Partners whom nothing confirms: a summary for the class, and the choices for one student. */
 import { TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
-import {
-	decidePartner,
-	describeClaims,
-	isUnconfirmed,
-	type PartnerClaim,
-} from "../../../application/marking/partners.ts";
+import { decidePartner, describeClaims, isUnconfirmed, type PartnerClaim } from "../../../teaching/marking/partners.ts";
 import { strings } from "../../strings.ts";
 import type { Marking, MarkingState } from "./state/marking.ts";
 

@@ -1,6 +1,6 @@
 /** Inputs for points: radio buttons when the maximum is small, and a text field for any number. */
 import { type ReactElement, useId, useState } from "react";
-import { parsePoints } from "../../../application/marking/records.ts";
+import { parsePoints } from "../../../teaching/marking/records.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.marking;

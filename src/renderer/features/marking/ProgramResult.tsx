@@ -1,8 +1,8 @@
 /** The test result of a student's program or design: its levels, or the one verdict of an exercise without levels. */
 import type { ReactElement } from "react";
-import { levelShareText, levelsSummary } from "../../../application/assignment/level-credit.ts";
-import type { ProgramTest } from "../../../application/assignment/points.ts";
-import { describeFailingSeed, designLevelRule } from "../../../application/marking/feedback-text.ts";
+import { levelShareText, levelsSummary } from "../../../teaching/assignment/level-credit.ts";
+import type { ProgramTest } from "../../../teaching/assignment/points.ts";
+import { describeFailingSeed, designLevelRule } from "../../../teaching/marking/feedback-text.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { Explanation } from "../../parts/Evidence.tsx";
 import { strings } from "../../strings.ts";

@@ -1,7 +1,7 @@
 /** Lists the saved marks that an earlier release gave with a misread key, and gives the right points on request. */
 import type { ReactElement } from "react";
-import { editMark, hasOpenProposal } from "../../../application/marking/attempts.ts";
-import { studentLabel } from "../../../application/marking/class-results.ts";
+import { editMark, hasOpenProposal } from "../../../teaching/marking/attempts.ts";
+import { studentLabel } from "../../../teaching/marking/class-results.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 import type { Marking, MarkingState } from "./state/marking.ts";

@@ -1,9 +1,9 @@
 /** The teacher's overrides that have returned for review: a summary for the class, and the choices for one student. */
 import { TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
-import type { StudentResult } from "../../../application/marking/class-results.ts";
-import { needsReview, type Override } from "../../../application/marking/overrides.ts";
-import { describeClaims } from "../../../application/marking/partners.ts";
+import type { StudentResult } from "../../../teaching/marking/class-results.ts";
+import { needsReview, type Override } from "../../../teaching/marking/overrides.ts";
+import { describeClaims } from "../../../teaching/marking/partners.ts";
 import { strings } from "../../strings.ts";
 import { PartnerChoices } from "./Partners.tsx";
 import type { Marking, MarkingState } from "./state/marking.ts";

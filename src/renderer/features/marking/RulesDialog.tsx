@@ -1,12 +1,7 @@
 /** Dialog for the deadline, the late penalty, extensions, and the attempt that counts. Each change is saved at once. */
 import { type ReactElement, type SyntheticEvent, useState } from "react";
-import {
-	type AttemptRule,
-	attemptRules,
-	type LatePenalty,
-	type LateRule,
-} from "../../../application/marking/records.ts";
-import { describeLateRule, isLateRuleSet, type MarkingRules, noLateRule } from "../../../application/marking/rules.ts";
+import { type AttemptRule, attemptRules, type LatePenalty, type LateRule } from "../../../teaching/marking/records.ts";
+import { describeLateRule, isLateRuleSet, type MarkingRules, noLateRule } from "../../../teaching/marking/rules.ts";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";

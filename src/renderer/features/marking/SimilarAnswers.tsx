@@ -1,7 +1,7 @@
 /** The button that counts the pairs of similar answers, and opens them side by side. */
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import { type ClassResults, studentLabel } from "../../../application/marking/class-results.ts";
-import type { SimilarityReport } from "../../../application/marking/similarity/report.ts";
+import { type ClassResults, studentLabel } from "../../../teaching/marking/class-results.ts";
+import type { SimilarityReport } from "../../../teaching/marking/similarity/report.ts";
 import { useApp } from "../../parts/context.ts";
 import { ignoreRejection } from "../../state/ignore-rejection.ts";
 import { strings } from "../../strings.ts";

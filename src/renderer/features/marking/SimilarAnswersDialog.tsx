@@ -7,7 +7,7 @@ import {
 	type SimilarPair,
 	similarityText,
 	splitAtMatches,
-} from "../../../application/marking/similarity/report.ts";
+} from "../../../teaching/marking/similarity/report.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";

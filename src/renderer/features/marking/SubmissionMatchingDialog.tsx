@@ -10,8 +10,8 @@ import {
 	formatStatusCounts,
 	studentLabel,
 	studentStatuses,
-} from "../../../application/marking/class-results.ts";
-import { markingLimits, type Student } from "../../../application/marking/records.ts";
+} from "../../../teaching/marking/class-results.ts";
+import { markingLimits, type Student } from "../../../teaching/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";

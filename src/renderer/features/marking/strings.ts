@@ -1,6 +1,7 @@
 /** UI strings for marking hand-ins. */
-import { assignmentLimits } from "../../../application/assignment/assignment.ts";
+
 import { pluralise } from "../../../shared/plural.ts";
+import { assignmentLimits } from "../../../teaching/assignment/assignment.ts";
 
 export const markingStrings = {
 	marking: {

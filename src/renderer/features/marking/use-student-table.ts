@@ -1,6 +1,6 @@
 /** The search and the order of the marking table. The answer panel follows them too. */
 import { useEffect, useEffectEvent } from "react";
-import type { StudentResult } from "../../../application/marking/class-results.ts";
+import type { StudentResult } from "../../../teaching/marking/class-results.ts";
 import { type TableView, useTableView } from "../../parts/TableView.tsx";
 import type { Marking, MarkingState } from "./state/marking.ts";
 import { studentTable } from "./state/student-table.ts";

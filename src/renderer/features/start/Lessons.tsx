@@ -2,8 +2,8 @@
 
 import { ArrowRight, Check, RotateCcw, TriangleAlert } from "lucide-react";
 import { Fragment, type ReactElement, useState } from "react";
-import type { LessonSummary } from "../../../application/lesson/lesson.ts";
-import { numberedLessons } from "../../../application/lesson/lesson-order.ts";
+import type { LessonSummary } from "../../../teaching/lesson/lesson.ts";
+import { numberedLessons } from "../../../teaching/lesson/lesson-order.ts";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
 import type { AppState } from "../../shell/app-state.ts";

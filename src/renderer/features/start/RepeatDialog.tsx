@@ -1,6 +1,6 @@
 /** Asks before a lesson is begun again, which clears the student's answers. */
 import type { ReactElement } from "react";
-import type { LessonSummary } from "../../../application/lesson/lesson.ts";
+import type { LessonSummary } from "../../../teaching/lesson/lesson.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";

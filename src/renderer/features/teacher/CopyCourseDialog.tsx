@@ -1,7 +1,7 @@
 /** Copies a course and its assignments for the next term, with all dates shifted. */
 import { type ReactElement, useState } from "react";
 import { type TeachingItem, weeksShiftedMax } from "../../../contract/teaching-calls.ts";
-import { courseLimits } from "../../../application/course/course.ts";
+import { courseLimits } from "../../../teaching/course/course.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { strings } from "../../strings.ts";

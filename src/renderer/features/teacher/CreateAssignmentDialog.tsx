@@ -1,11 +1,11 @@
 /** Dialog that creates an assignment from lessons. */
 
 import type { ReactElement } from "react";
-import { assignmentLimits } from "../../../application/assignment/assignment.ts";
-import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
-import { languageNames } from "../../../application/lesson/exercise.ts";
-import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
 import { programLanguages } from "../../../shared/program/language.ts";
+import { assignmentLimits } from "../../../teaching/assignment/assignment.ts";
+import { qualifiedQuestionId } from "../../../teaching/assignment/questions.ts";
+import { languageNames } from "../../../teaching/lesson/exercise.ts";
+import { plainLine } from "../../../teaching/lesson/text/lesson-text.ts";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";

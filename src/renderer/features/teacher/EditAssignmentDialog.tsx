@@ -1,11 +1,11 @@
 /** Edits an assignment of the library: its title, deadline, lessons, questions and points. */
 import { Pencil } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { assignmentLimits } from "../../../application/assignment/assignment.ts";
-import type { CorrectionChoices } from "../../../application/assignment/correction/correction.ts";
 import type { ReviewedLesson } from "../../../contract/assignment-calls.ts";
-import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
-import { toKeyCorrections } from "../../../application/marking/question-list.ts";
+import { assignmentLimits } from "../../../teaching/assignment/assignment.ts";
+import type { CorrectionChoices } from "../../../teaching/assignment/correction/correction.ts";
+import { plainLine } from "../../../teaching/lesson/text/lesson-text.ts";
+import { toKeyCorrections } from "../../../teaching/marking/question-list.ts";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";

@@ -1,9 +1,9 @@
 /** Lists the lessons, and shows the teacher's page of the selected one for printing or saving. */
 import { Code, Download, DraftingCompass, LoaderCircle, Printer } from "lucide-react";
 import { type ReactElement, useRef, useState } from "react";
-import type { LessonSummary } from "../../../application/lesson/lesson.ts";
-import type { LessonFormat } from "../../../application/lesson/lesson-formats.ts";
-import { ownFirst, positionOnPath } from "../../../application/lesson/lesson-order.ts";
+import type { LessonSummary } from "../../../teaching/lesson/lesson.ts";
+import type { LessonFormat } from "../../../teaching/lesson/lesson-formats.ts";
+import { ownFirst, positionOnPath } from "../../../teaching/lesson/lesson-order.ts";
 import { useApp } from "../../parts/context.ts";
 import { checkFrameAllows } from "../../shell/frame-limits.ts";
 import { useStore } from "../../state/store.ts";

@@ -2,7 +2,7 @@
 
 import { FilePlus2 } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import { lessonLimits } from "../../../application/lesson/lesson.ts";
+import { lessonLimits } from "../../../teaching/lesson/lesson.ts";
 import { useApp } from "../../parts/context.ts";
 import { useFilePicker } from "../../parts/FilePicker.tsx";
 import { readFileText } from "../../state/file-text.ts";

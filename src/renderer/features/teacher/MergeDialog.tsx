@@ -1,7 +1,7 @@
 /** Shows what an opened file will change, and asks about whatever both sides have changed. */
 import { type FormEvent, type ReactElement, useEffect, useId, useMemo, useState } from "react";
-import { type Side, sides } from "../../../application/assignment/replaced-values.ts";
-import type { Difference, MergeChoices, MergeReview } from "../../../application/marking/merge/merge-review.ts";
+import { type Side, sides } from "../../../teaching/assignment/replaced-values.ts";
+import type { Difference, MergeChoices, MergeReview } from "../../../teaching/marking/merge/merge-review.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import type { Dialog as DialogState } from "../../shell/app-state.ts";

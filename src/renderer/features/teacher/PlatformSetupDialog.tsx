@@ -1,6 +1,6 @@
 /** Shows the settings that a course's package needs on the learning platform. Does not claim that it was saved. */
 import type { ReactElement } from "react";
-import { platformAdvice, platformSettings } from "../../../application/course/platform-setup.ts";
+import { platformAdvice, platformSettings } from "../../../teaching/course/platform-setup.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { strings } from "../../strings.ts";
 

@@ -2,7 +2,7 @@
 import { type ReactElement, useCallback, useState } from "react";
 import type { CallReply } from "../../../contract/calls.ts";
 import type { TeachingItem } from "../../../contract/teaching-calls.ts";
-import { type Publication, publicationForms } from "../../../application/course/publication.ts";
+import { type Publication, publicationForms } from "../../../teaching/course/publication.ts";
 import { isDesktop } from "../../connection/transport.ts";
 import { ChangeDecisions, type Decisions } from "../../parts/ChangeDecisions.tsx";
 import { useApp } from "../../parts/context.ts";

@@ -4,7 +4,7 @@ import {
 	type CorrectionChoices,
 	isIncluded,
 	type ListedQuestion,
-} from "../../../application/assignment/correction/correction.ts";
+} from "../../../teaching/assignment/correction/correction.ts";
 import { strings } from "../../strings.ts";
 import { PointsField } from "./QuestionPoints.tsx";
 import { toggleQuestion } from "./state/corrections.ts";

@@ -1,11 +1,11 @@
 /** Lets the teacher override the default points of each question in a new assignment. */
 
 import { type ReactElement, useState } from "react";
-import { assignmentLimits } from "../../../application/assignment/assignment.ts";
-import { roundPoints, sumPositive } from "../../../application/assignment/key-criteria.ts";
-import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
 import type { CallRequest } from "../../../contract/calls.ts";
-import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
+import { assignmentLimits } from "../../../teaching/assignment/assignment.ts";
+import { roundPoints, sumPositive } from "../../../teaching/assignment/key-criteria.ts";
+import { qualifiedQuestionId } from "../../../teaching/assignment/questions.ts";
+import { plainLine } from "../../../teaching/lesson/text/lesson-text.ts";
 import { strings } from "../../strings.ts";
 import type { Points } from "./state/assignment-maker.ts";
 import { useLessonQuestions } from "./use-lesson-questions.ts";

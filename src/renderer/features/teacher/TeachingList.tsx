@@ -1,8 +1,8 @@
 /** The teacher's courses and assignments, each with the buttons to edit, try, publish and mark it. */
 import { BookOpen, ClipboardCheck, Ellipsis, FileText, GraduationCap, Pencil, Send } from "lucide-react";
 import { type ReactElement, useCallback, useState } from "react";
-import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import type { TeachingItem } from "../../../contract/teaching-calls.ts";
+import { formatDeadline } from "../../../teaching/assignment/deadline.ts";
 import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
 import { useApp } from "../../parts/context.ts";
 import { Menu, MenuItem } from "../../parts/Menu.tsx";

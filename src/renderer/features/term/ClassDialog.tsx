@@ -1,8 +1,8 @@
 /** Dialog for a course's class list and late rule. A change that affects points is saved only once they are shown. */
 import { type MouseEvent, type ReactElement, type SyntheticEvent, useState } from "react";
 import type { ClassEdit, ClassEffect } from "../../../contract/term-calls.ts";
-import type { ClassSettings } from "../../../application/marking/course-class.ts";
-import type { LateRule, SharedList } from "../../../application/marking/records.ts";
+import type { ClassSettings } from "../../../teaching/marking/course-class.ts";
+import type { LateRule, SharedList } from "../../../teaching/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";

@@ -1,8 +1,8 @@
 /** A course's Mark: one table of its students by its assignments. */
 import { Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useCallback, useState } from "react";
-import { describeLateRule } from "../../../application/marking/rules.ts";
-import type { TermColumn } from "../../../application/marking/term-table.ts";
+import { describeLateRule } from "../../../teaching/marking/rules.ts";
+import type { TermColumn } from "../../../teaching/marking/term-table.ts";
 import { useApp } from "../../parts/context.ts";
 import { Menu, MenuItem } from "../../parts/Menu.tsx";
 import { NoticeRows } from "../../parts/Notices.tsx";

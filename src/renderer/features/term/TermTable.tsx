@@ -1,9 +1,9 @@
 /** One row for each student of a course: the points of each assignment, and the total. */
 import { TriangleAlert } from "lucide-react";
 import { memo, type ReactElement } from "react";
-import type { TermCell } from "../../../application/marking/term-cell.ts";
-import { cellWords, columnWords } from "../../../application/marking/term-sheet.ts";
-import type { TermColumn, TermRow } from "../../../application/marking/term-table.ts";
+import type { TermCell } from "../../../teaching/marking/term-cell.ts";
+import { cellWords, columnWords } from "../../../teaching/marking/term-sheet.ts";
+import type { TermColumn, TermRow } from "../../../teaching/marking/term-table.ts";
 import { SortHeader, type TableView, useTableView } from "../../parts/TableView.tsx";
 import type { SortValue } from "../../state/table-view.ts";
 import { strings } from "../../strings.ts";

@@ -1,6 +1,6 @@
 /** The warnings of a course's assignments, and the notes behind the flags in its table. */
 import type { ReactElement } from "react";
-import type { TermTable } from "../../../application/marking/term-table.ts";
+import type { TermTable } from "../../../teaching/marking/term-table.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 

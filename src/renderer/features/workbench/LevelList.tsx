@@ -1,9 +1,9 @@
 /** The levels in the result of a test. Selecting one shows its details, and its failing run. */
 import { CircleCheck, CircleQuestionMark, CircleX, LoaderCircle, type LucideIcon } from "lucide-react";
 import type { ReactElement } from "react";
-import { levelShareText } from "../../../application/assignment/level-credit.ts";
-import { describeLevels } from "../../../application/assignment/program-verdict.ts";
 import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
+import { levelShareText } from "../../../teaching/assignment/level-credit.ts";
+import { describeLevels } from "../../../teaching/assignment/program-verdict.ts";
 import { strings } from "../../strings.ts";
 import type { RunningTest, TestReport } from "./state/code-test.ts";
 

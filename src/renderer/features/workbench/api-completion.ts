@@ -1,10 +1,10 @@
 /** The editor's support for JavaScript and TypeScript: it completes the API, collections and standard objects. */
 import { javascript, javascriptLanguage, scopeCompletionSource } from "@codemirror/lang-javascript";
 import type { EditorState, Extension } from "@codemirror/state";
-import { Inference } from "../../../application/program-check/inference.ts";
-import { parameterNames } from "../../../application/program-check/program-api.ts";
-import { parseFile } from "../../../application/program-check/syntax.ts";
 import { isTypeScriptPath } from "../../../shared/program/source-path.ts";
+import { Inference } from "../../../teaching/program-check/inference.ts";
+import { parameterNames } from "../../../teaching/program-check/program-api.ts";
+import { parseFile } from "../../../teaching/program-check/syntax.ts";
 import { api } from "./api.ts";
 import { currentTree, type Member, memberHelp, nameHelp, readCollections, type SyntaxNode } from "./member-help.ts";
 

@@ -3,7 +3,7 @@ import type { Completion, CompletionContext, CompletionResult, CompletionSource 
 import { ensureSyntaxTree, type Language, type LanguageSupport, syntaxTree } from "@codemirror/language";
 import { EditorState, type Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
-import type { ApiMember } from "../../../application/program-check/program-api.ts";
+import type { ApiMember } from "../../../teaching/program-check/program-api.ts";
 
 export type SyntaxNode = ReturnType<typeof syntaxTree>["topNode"];
 

@@ -1,8 +1,8 @@
 /** Elements that the parts of the failover pair lesson drawing share. */
 import type { ReactElement, ReactNode } from "react";
-import type { Selected } from "../../../application/lesson/progress/selection.ts";
 import type { NodeState } from "../../../drawing/node-state.ts";
 import type { TopologyScene } from "../../../drawing/topology/topology-scene.ts";
+import type { Selected } from "../../../teaching/lesson/progress/selection.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useInvitedClass } from "../drawing/invited-targets.ts";

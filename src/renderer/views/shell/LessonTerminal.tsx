@@ -1,7 +1,7 @@
 /** The terminal of a lesson. The student can type during a task, and in some lessons also after it. */
 
 import { type ReactElement, useEffect } from "react";
-import { logLimits } from "../../../application/lesson/progress/action-log.ts";
+import { logLimits } from "../../../teaching/lesson/progress/action-log.ts";
 import type { DrawingProps } from "../service-view.ts";
 import type { SendCommands } from "./prompt-actions.ts";
 import { fileStrings, terminalStrings } from "./strings.ts";

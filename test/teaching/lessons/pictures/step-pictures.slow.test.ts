@@ -3,14 +3,8 @@
  * in that step, and each injected fault must be visible in the first picture after it.
  */
 import { expect, test, vi } from "vitest";
-import type { LessonBlock } from "../../../../src/application/lesson/lesson.ts";
-import {
-	findOpenBlock,
-	isRunBlock,
-	type LessonProgress,
-} from "../../../../src/application/lesson/progress/progress.ts";
 import { estimateWidth } from "../../../../src/drawing/text/fonts.ts";
-import { readLesson } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLesson } from "../../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
 import { isFaultHidden } from "../../../../src/renderer/features/lessons/hidden-fault.ts";
 import { isDescribed, shownBlocks } from "../../../../src/renderer/features/lessons/shown-blocks.ts";
 import type { LessonController } from "../../../../src/renderer/features/lessons/state/lesson-controller.ts";
@@ -23,6 +17,8 @@ import { verticesOf } from "../../../../src/shared/command/command-targets.ts";
 import { describeFaults } from "../../../../src/shared/command/fault-events.ts";
 import { nullOnError } from "../../../../src/shared/errors.ts";
 import type { NodeView } from "../../../../src/shared/events/snapshot.ts";
+import type { LessonBlock } from "../../../../src/teaching/lesson/lesson.ts";
+import { findOpenBlock, isRunBlock, type LessonProgress } from "../../../../src/teaching/lesson/progress/progress.ts";
 import { pathLessonIds } from "../../../support/teaching/lesson-ids.ts";
 import { setUpTab } from "../lesson-page.ts";
 import type { LessonTab } from "../lesson-tab.ts";

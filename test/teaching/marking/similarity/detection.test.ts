@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { compareAnswers, similarityLimits } from "../../../../src/application/marking/similarity/compare-answers.ts";
-import { createProgramReader } from "../../../../src/application/marking/similarity/program-features.ts";
+import { compareAnswers, similarityLimits } from "../../../../src/teaching/marking/similarity/compare-answers.ts";
+import { createProgramReader } from "../../../../src/teaching/marking/similarity/program-features.ts";
 import {
 	type ShownAnswer,
 	type SimilarPair,
 	splitAtMatches,
-} from "../../../../src/application/marking/similarity/report.ts";
+} from "../../../../src/teaching/marking/similarity/report.ts";
 import {
 	type ExerciseName,
 	programs,

@@ -1,6 +1,6 @@
 /** Disguises copies, as a student would who changes the look of an answer without understanding it. */
-import { Scopes, type Variable } from "../../../../src/application/program-check/scopes.ts";
-import { parseFile, type Syntax, textOf } from "../../../../src/application/program-check/syntax.ts";
+import { Scopes, type Variable } from "../../../../src/teaching/program-check/scopes.ts";
+import { parseFile, type Syntax, textOf } from "../../../../src/teaching/program-check/syntax.ts";
 import type { Choices } from "./choices.ts";
 
 const nodesOf = (source: string): readonly Syntax[] => parseFile({ path: "a.js", source }).nodes;

@@ -1,12 +1,12 @@
 /** A made-up class with planted copies, and the count of found copies and false hints. For tests and the benchmark. */
 import { createHash } from "node:crypto";
-import type { MarkedHandIn } from "../../../../src/application/assignment/marked-hand-in.ts";
-import { type ClassResults, deriveClassResults } from "../../../../src/application/marking/class-results.ts";
-import { collectAnswers } from "../../../../src/application/marking/similarity/class-answers.ts";
-import { compareAnswers } from "../../../../src/application/marking/similarity/compare-answers.ts";
-import type { SimilarityReport } from "../../../../src/application/marking/similarity/report.ts";
-import { makeAssignment } from "../../../../src/main/assignment/new-assignment.ts";
-import { readListedLessonText } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { makeAssignment } from "../../../../src/main/teaching/assignment/new-assignment.ts";
+import { readListedLessonText } from "../../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { MarkedHandIn } from "../../../../src/teaching/assignment/marked-hand-in.ts";
+import { type ClassResults, deriveClassResults } from "../../../../src/teaching/marking/class-results.ts";
+import { collectAnswers } from "../../../../src/teaching/marking/similarity/class-answers.ts";
+import { compareAnswers } from "../../../../src/teaching/marking/similarity/compare-answers.ts";
+import type { SimilarityReport } from "../../../../src/teaching/marking/similarity/report.ts";
 import { shortExerciseNames } from "../../../programs/exercises/exercise-cases.ts";
 import { trustingTester } from "../../../support/teaching/assignment.ts";
 import { Choices } from "./choices.ts";

@@ -1,12 +1,12 @@
 /** Similar answers among Python programs, in a class that also writes JavaScript. */
 import { afterAll, expect, test } from "vitest";
-import type { MarkedHandIn } from "../../../../src/application/assignment/marked-hand-in.ts";
-import { deriveClassResults } from "../../../../src/application/marking/class-results.ts";
-import { collectAnswers } from "../../../../src/application/marking/similarity/class-answers.ts";
-import { compareAnswers } from "../../../../src/application/marking/similarity/compare-answers.ts";
-import { createProgramReader } from "../../../../src/application/marking/similarity/program-features.ts";
-import { makeAssignment } from "../../../../src/main/assignment/new-assignment.ts";
-import { readLessonText } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { makeAssignment } from "../../../../src/main/teaching/assignment/new-assignment.ts";
+import { readLessonText } from "../../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
+import type { MarkedHandIn } from "../../../../src/teaching/assignment/marked-hand-in.ts";
+import { deriveClassResults } from "../../../../src/teaching/marking/class-results.ts";
+import { collectAnswers } from "../../../../src/teaching/marking/similarity/class-answers.ts";
+import { compareAnswers } from "../../../../src/teaching/marking/similarity/compare-answers.ts";
+import { createProgramReader } from "../../../../src/teaching/marking/similarity/program-features.ts";
 import { trustingTester } from "../../../support/teaching/assignment.ts";
 import { counterCode, twoLanguageFiles, writeExercise } from "../../../support/teaching/exercise.ts";
 import { TempFolder } from "../../../support/temp-folder.ts";

@@ -2,9 +2,10 @@
  * Decides whether an assignment turns off the solvers (fault search, sweeps and causes) for a run, or hides its fault.
  * The rules go by the run's lab, so they also cover saved sessions, their copies and new runs. No rendering.
  */
-import type { Assignment } from "../../../../application/assignment/assignment.ts";
+
 import type { LabClient } from "../../../../contract/client.ts";
 import type { AssignmentSummary } from "../../../../contract/progress-calls.ts";
+import type { Assignment } from "../../../../teaching/assignment/assignment.ts";
 import { hasPassed } from "../../../state/deadline-passed.ts";
 import type { Learners } from "../../learners/state/learner.ts";
 import { loadHandInStatuses } from "./hand-in-status.ts";

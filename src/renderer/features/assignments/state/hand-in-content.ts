@@ -1,19 +1,20 @@
 /** Builds a student's submission (hand-in) for an assignment from the stored action logs. */
 
+import type { CallRequest } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
 import {
 	deriveAnswers,
 	type LoggedLesson,
 	renderQuestionAndAnswer,
 	type StudentAnswer,
-} from "../../../../application/assignment/answers.ts";
-import type { Assignment } from "../../../../application/assignment/assignment.ts";
-import { handInEditionOf } from "../../../../application/assignment/hand-in.ts";
-import { withoutPictures } from "../../../../application/assignment/part-pictures.ts";
-import { qualifiedQuestionId } from "../../../../application/assignment/questions.ts";
-import { assignCases } from "../../../../application/assignment/student.ts";
-import type { CallRequest } from "../../../../contract/calls.ts";
-import type { LabClient } from "../../../../contract/client.ts";
-import { type ResolvedWork, resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
+} from "../../../../teaching/assignment/answers.ts";
+import type { Assignment } from "../../../../teaching/assignment/assignment.ts";
+import { handInEditionOf } from "../../../../teaching/assignment/hand-in.ts";
+import { withoutPictures } from "../../../../teaching/assignment/part-pictures.ts";
+import { qualifiedQuestionId } from "../../../../teaching/assignment/questions.ts";
+import { assignCases } from "../../../../teaching/assignment/student.ts";
+import { type ResolvedWork, resolveWork } from "../../../../teaching/lesson/editions/resolve-work.ts";
 import {
 	answeredProgram,
 	type CodeStatus,
@@ -22,15 +23,14 @@ import {
 	languageBlocks,
 	programBlocksOf,
 	starterCode,
-} from "../../../../application/lesson/exercise.ts";
-import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import type { PicturesField } from "../../../../application/lesson/pictures/pictures.ts";
-import type { LessonLogStore } from "../../../../application/lesson/progress/action-log.ts";
-import { inheritedCode, isTouched } from "../../../../application/lesson/progress/stages.ts";
-import { findKind } from "../../../../application/lesson/questions/question-kinds.ts";
-import { isRight } from "../../../../application/lesson/questions/verdict.ts";
-import { readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
-import { QuorateError } from "../../../../shared/errors.ts";
+} from "../../../../teaching/lesson/exercise.ts";
+import type { Lesson } from "../../../../teaching/lesson/lesson.ts";
+import type { PicturesField } from "../../../../teaching/lesson/pictures/pictures.ts";
+import type { LessonLogStore } from "../../../../teaching/lesson/progress/action-log.ts";
+import { inheritedCode, isTouched } from "../../../../teaching/lesson/progress/stages.ts";
+import { findKind } from "../../../../teaching/lesson/questions/question-kinds.ts";
+import { isRight } from "../../../../teaching/lesson/questions/verdict.ts";
+import { readTypedNumber } from "../../../../teaching/lesson/text/typed-number.ts";
 import type { AssignedWork, Learners } from "../../learners/state/learner.ts";
 import { flushJournals } from "../../lessons/state/action-journal.ts";
 import { SimulationClient } from "../../lessons/state/simulation-client.ts";

@@ -1,9 +1,10 @@
 /** Finds out whether the hand-in that a student saved last still has all their work. No rendering. */
-import type { Student } from "../../../../application/assignment/student.ts";
+
 import type { LabClient } from "../../../../contract/client.ts";
-import { codeDigest } from "../../../../application/lesson/exercise.ts";
-import type { ActionLog } from "../../../../application/lesson/progress/action-log.ts";
-import { compactLog, foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
+import type { Student } from "../../../../teaching/assignment/student.ts";
+import { codeDigest } from "../../../../teaching/lesson/exercise.ts";
+import type { ActionLog } from "../../../../teaching/lesson/progress/action-log.ts";
+import { compactLog, foldLog } from "../../../../teaching/lesson/progress/lesson-work.ts";
 import { isDesktop } from "../../../connection/transport.ts";
 import { strings } from "../../../strings.ts";
 import type { Learner } from "../../learners/state/learner.ts";

@@ -3,8 +3,8 @@
  * Pure.
  */
 
-import type { SweepSpec } from "../../../../shared/batch/sweep-spec.ts";
 import type { CallReply } from "../../../../contract/calls.ts";
+import type { SweepSpec } from "../../../../shared/batch/sweep-spec.ts";
 import { findAskedFile } from "../../../../shared/command/written-line.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { LabDescription } from "../../../../shared/lab/describe.ts";

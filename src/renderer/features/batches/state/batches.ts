@@ -3,9 +3,9 @@
  * both, so they outlive the dialog and the page. No rendering.
  */
 
+import type { SearchView, SweepView } from "../../../../contract/batch-calls.ts";
 import { rowResult, type SweepRow } from "../../../../shared/batch/sweep-row.ts";
 import { runAt, type SweepSpec } from "../../../../shared/batch/sweep-spec.ts";
-import type { SearchView, SweepView } from "../../../../contract/batch-calls.ts";
 import { timeScaleUs } from "../../../../shared/plan/free-play.ts";
 import type { SearchSpec } from "../../../../shared/search/search-spec.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";

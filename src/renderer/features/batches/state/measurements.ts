@@ -1,6 +1,7 @@
 /** Starts and follows the measurement that the Measure dialog shows, and keeps what was typed there. No rendering. */
-import type { OfferedQuestion, QuestionKind } from "../../../../shared/batch/question.ts";
+
 import type { CallReply } from "../../../../contract/calls.ts";
+import type { OfferedQuestion, QuestionKind } from "../../../../shared/batch/question.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { RunView } from "../../../state/contract-types.ts";

@@ -1,9 +1,9 @@
 /** The distribution of one value over the runs of a sweep, for the plot and the table. Pure. */
 
-import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../../shared/batch/sweep-row.ts";
-import { combinationCount } from "../../../../shared/batch/sweep-spec.ts";
 import { tickLabel, tickStepsUs } from "../../../../drawing/time-scale.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
+import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../../shared/batch/sweep-row.ts";
+import { combinationCount } from "../../../../shared/batch/sweep-spec.ts";
 import type { Unit } from "../../../../shared/check/check.ts";
 import { valueTitle } from "../../../../shared/check/check-sentence.ts";
 import { valueText } from "../../../../shared/check/value-text.ts";

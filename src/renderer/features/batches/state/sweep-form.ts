@@ -1,5 +1,7 @@
 /** The sweep form: its initial values, the measures that it suggests, and the sweep that it describes. Pure. */
 
+import { offeredMeasures } from "../../../../lab-editor/offered-measures.ts";
+import { serviceProfiles } from "../../../../os/profiles.ts";
 import {
 	combinationCount,
 	resolveGrid,
@@ -8,8 +10,6 @@ import {
 	sweepLimits,
 } from "../../../../shared/batch/sweep-spec.ts";
 import { requireSweepFitsWindow } from "../../../../shared/batch/window-limits.ts";
-import { offeredMeasures } from "../../../../lab-editor/offered-measures.ts";
-import { serviceProfiles } from "../../../../os/profiles.ts";
 import { formatCheckForm } from "../../../../shared/check/check-form.ts";
 import { parseValueExpression } from "../../../../shared/check/value-expression.ts";
 import { nullOnError, QuorateError } from "../../../../shared/errors.ts";

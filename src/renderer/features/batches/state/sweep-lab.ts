@@ -1,5 +1,5 @@
 /** What a sweep can vary in a lab, and the sentences of the lab's checks within a sweep. Pure. */
-import type { SweepLayout } from "../../../../shared/batch/sweep-row.ts";
+
 import {
 	type SweepSetting,
 	sweepSettings,
@@ -8,6 +8,7 @@ import {
 import type { Catalogue } from "../../../../lab-editor/model.ts";
 import { readOutline } from "../../../../lab-editor/outline.ts";
 import { asText, mapsAt } from "../../../../lab-editor/raw-data.ts";
+import type { SweepLayout } from "../../../../shared/batch/sweep-row.ts";
 import { programErrorsCheck } from "../../../../shared/check/check.ts";
 import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";
 import { referencePattern } from "../../../../shared/lab/parameters.ts";

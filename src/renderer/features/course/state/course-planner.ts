@@ -1,12 +1,7 @@
 /** The state of the teacher's course screen. Every edit is stored at once. No rendering. */
 import type { CallReply } from "../../../../contract/calls.ts";
 import type { ClassEffect } from "../../../../contract/term-calls.ts";
-import {
-	applyPlanEdit,
-	type CoursePlan,
-	emptyPlan,
-	type PlanEdit,
-} from "../../../../application/course/course-plan.ts";
+import { applyPlanEdit, type CoursePlan, emptyPlan, type PlanEdit } from "../../../../teaching/course/course-plan.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";

@@ -1,7 +1,7 @@
 /** Compares a course's lessons with their runs, as the lesson editor does. That is slow, so saving never waits for it. */
 import type { LabClient } from "../../../../contract/client.ts";
-import type { CourseItem } from "../../../../application/course/course.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import type { CourseItem } from "../../../../teaching/course/course.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

@@ -2,12 +2,12 @@
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
-import { findObstacle } from "../../../../application/design-task/derive-task.ts";
-import { readModelLab } from "../../../../application/design-task/model-lab.ts";
-import { type TaskEdits, taskEdits } from "../../../../application/design-task/task-edits.ts";
-import { fillTaskForm, type TaskForm, testInputsOf, ticked } from "../../../../application/design-task/task-form.ts";
 import { designLevels } from "../../../../shared/design/levels.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import { findObstacle } from "../../../../teaching/design-task/derive-task.ts";
+import { readModelLab } from "../../../../teaching/design-task/model-lab.ts";
+import { type TaskEdits, taskEdits } from "../../../../teaching/design-task/task-edits.ts";
+import { fillTaskForm, type TaskForm, testInputsOf, ticked } from "../../../../teaching/design-task/task-form.ts";
 import { useApp } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";
 import { readStored, writeStored } from "../../../state/session-storage.ts";

@@ -1,8 +1,8 @@
 /** The fields of the form that makes a design task. */
 
 import type { ChangeEvent, ReactElement, ReactNode } from "react";
-import { describeWidenings } from "../../../../application/design-task/model-lab.ts";
-import { type TaskEdits, taskLimits } from "../../../../application/design-task/task-edits.ts";
+import { describeWidenings } from "../../../../teaching/design-task/model-lab.ts";
+import { type TaskEdits, taskLimits } from "../../../../teaching/design-task/task-edits.ts";
 import {
 	selectedFaults,
 	type TaskFault,
@@ -10,7 +10,7 @@ import {
 	type TaskForm,
 	type Tick,
 	ticked,
-} from "../../../../application/design-task/task-form.ts";
+} from "../../../../teaching/design-task/task-form.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
 import { SelectOptions } from "../../../parts/SelectOptions.tsx";
 import { strings } from "../../../strings.ts";

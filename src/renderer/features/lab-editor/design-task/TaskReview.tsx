@@ -1,8 +1,8 @@
 /** Shows which neighbours of the teacher's lab pass the task, and the result of a search for a fault. */
 import type { ReactElement } from "react";
 import type { CallReply } from "../../../../contract/calls.ts";
-import { type TaskEdits, taskLimits } from "../../../../application/design-task/task-edits.ts";
-import { defaultsId } from "../../../../application/design-task/task-form.ts";
+import { type TaskEdits, taskLimits } from "../../../../teaching/design-task/task-edits.ts";
+import { defaultsId } from "../../../../teaching/design-task/task-form.ts";
 import { strings } from "../../../strings.ts";
 import { type FieldsProps, Group, inputProps, StartValues } from "./TaskFields.tsx";
 

@@ -1,10 +1,10 @@
 /** The time track below the plan: one row for each line of the scenario of the lab or of a variant. */
 import { CircleAlert } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useEffect, useRef } from "react";
+import { tickStepsUs } from "../../../../drawing/time-scale.ts";
 import { asText, mapsAt } from "../../../../lab-editor/raw-data.ts";
 import type { Track, TrackRow } from "../../../../lab-editor/scenario/track.ts";
 import { snapStepUs } from "../../../../lab-editor/scenario/track-edits.ts";
-import { tickStepsUs } from "../../../../drawing/time-scale.ts";
 import { formatLabDurationText } from "../../../../shared/time-text.ts";
 import { strings } from "../../../strings.ts";
 import { useEditingState } from "../context.ts";

@@ -4,11 +4,7 @@ import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Check, ChevronDown, ChevronRight, Plus } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { findOrphan } from "../../../../lab-editor/advice/orphans.ts";
-import {
-	hasGeneratedSentence,
-	newCheckEdits,
-	offeredInvariants,
-} from "../../../../lab-editor/edits/check-edits.ts";
+import { hasGeneratedSentence, newCheckEdits, offeredInvariants } from "../../../../lab-editor/edits/check-edits.ts";
 import { defaultSentence } from "../../../../lab-editor/edits/parameter-edits.ts";
 import type { Field, Outline, OutlineEntry } from "../../../../lab-editor/model.ts";
 import { type OfferedMeasure, offeredMeasures } from "../../../../lab-editor/offered-measures.ts";

@@ -1,10 +1,6 @@
 /** The fields of a check's condition: its nodes, its limit and its period. */
 import { type ReactElement, useId, useState } from "react";
-import {
-	type Adjustable,
-	adjustableLimit,
-	defaultField,
-} from "../../../../lab-editor/edits/parameter-edits.ts";
+import { type Adjustable, adjustableLimit, defaultField } from "../../../../lab-editor/edits/parameter-edits.ts";
 import { quantityOf } from "../../../../lab-editor/forms/field-quantity.ts";
 import type { Field, Outline, OutlineEntry } from "../../../../lab-editor/model.ts";
 import { outlinePlan } from "../../../../lab-editor/outline-plan.ts";

@@ -2,11 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Square, SquareCheck } from "lucide-react";
 import type { ReactElement } from "react";
-import {
-	type NodeTest,
-	type TargetScope,
-	targetOptions,
-} from "../../../../lab-editor/forms/target-options.ts";
+import { type NodeTest, type TargetScope, targetOptions } from "../../../../lab-editor/forms/target-options.ts";
 import { candidatesOf } from "../../../../shared/check/check-form.ts";
 import { strings } from "../../../strings.ts";
 import { useEditingState } from "../context.ts";

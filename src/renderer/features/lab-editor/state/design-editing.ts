@@ -7,14 +7,7 @@ import {
 	type ReviewedDesign,
 	regionOfNewMachine,
 } from "../../../../lab-editor/edits/design-edits.ts";
-import type {
-	Catalogue,
-	EditResult,
-	LabEdit,
-	LabProblem,
-	OutlineEntry,
-	Point,
-} from "../../../../lab-editor/model.ts";
+import type { Catalogue, EditResult, LabEdit, LabProblem, OutlineEntry, Point } from "../../../../lab-editor/model.ts";
 import { readOutline } from "../../../../lab-editor/outline.ts";
 import { asMap, asText, rawAt } from "../../../../lab-editor/raw-data.ts";
 import { type DesignReview, reviewDesign } from "../../../../shared/design/review.ts";

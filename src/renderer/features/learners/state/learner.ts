@@ -3,20 +3,15 @@
  * of truth.
  */
 
-import type { Student } from "../../../../application/assignment/student.ts";
 import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
 import type { LabClient } from "../../../../contract/client.ts";
-import type {
-	LearnerView,
-	LessonProgress,
-	LogKey,
-	UnreadableFile,
-} from "../../../../contract/progress-calls.ts";
+import { knownNames, ownerIdOf } from "../../../../contract/learner-names.ts";
+import type { LearnerView, LessonProgress, LogKey, UnreadableFile } from "../../../../contract/progress-calls.ts";
 import { normaliseNames } from "../../../../contract/progress-calls.ts";
-import { knownNames, ownerIdOf } from "../../../../application/learner/learner-names.ts";
-import type { ActionLog, LessonLogStore } from "../../../../application/lesson/progress/action-log.ts";
 import { assert, required } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
+import type { Student } from "../../../../teaching/assignment/student.ts";
+import type { ActionLog, LessonLogStore } from "../../../../teaching/lesson/progress/action-log.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { learnerKey, readStored, writeStored } from "../../../state/session-storage.ts";
 import { Store } from "../../../state/store.ts";

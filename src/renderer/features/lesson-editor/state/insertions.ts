@@ -1,7 +1,11 @@
 /** Adds examples, files and recorded solutions to the edited lesson. Each change of the text is one undo step. */
 
 import { freeName } from "../../../../lab-editor/edits/free-name.ts";
-import { pathInLanguage } from "../../../../application/lesson/parsing/alternative-lab.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
+import { languageOf } from "../../../../shared/program/language.ts";
+import { encodeSource } from "../../../../shared/text/python-encoding.ts";
+import { normaliseLine } from "../../../../shared/text/typed-text.ts";
+import { pathInLanguage } from "../../../../teaching/lesson/parsing/alternative-lab.ts";
 import {
 	describeNamesakes,
 	findName,
@@ -9,20 +13,12 @@ import {
 	isSameName,
 	pathsOfPicked,
 	storedNamePattern,
-} from "../../../../application/lesson/pictures/picture-paths.ts";
-import { findPicturePaths, isHeicName, pictureLimits } from "../../../../application/lesson/pictures/pictures.ts";
-import type { ExampleKind } from "../../../../application/lesson-editor/examples.ts";
-import { placeInline } from "../../../../application/lesson-editor/inline-placement.ts";
-import {
-	documentLimits,
-	isSiblingName,
-	lessonFileName,
-} from "../../../../application/lesson-editor/lesson-document.ts";
-import { type RecordedSolution, solutionIn, withSolution } from "../../../../application/lesson-editor/solutions.ts";
-import { QuorateError } from "../../../../shared/errors.ts";
-import { languageOf } from "../../../../shared/program/language.ts";
-import { encodeSource } from "../../../../shared/text/python-encoding.ts";
-import { normaliseLine } from "../../../../shared/text/typed-text.ts";
+} from "../../../../teaching/lesson/pictures/picture-paths.ts";
+import { findPicturePaths, isHeicName, pictureLimits } from "../../../../teaching/lesson/pictures/pictures.ts";
+import type { ExampleKind } from "../../../../teaching/lesson-editor/examples.ts";
+import { placeInline } from "../../../../teaching/lesson-editor/inline-placement.ts";
+import { documentLimits, isSiblingName, lessonFileName } from "../../../../teaching/lesson-editor/lesson-document.ts";
+import { type RecordedSolution, solutionIn, withSolution } from "../../../../teaching/lesson-editor/solutions.ts";
 import { requireFileKind } from "../../../state/file-text.ts";
 import { isPictureFile, takePickedPictures } from "../../../state/picked-pictures.ts";
 import { lessonEditorStrings as labels } from "../strings.ts";

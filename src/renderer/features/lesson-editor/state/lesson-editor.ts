@@ -2,7 +2,11 @@
 
 import { EditorState, type Transaction } from "@codemirror/state";
 import type { CallReply } from "../../../../contract/calls.ts";
-import { isPicturePath } from "../../../../application/lesson/pictures/picture-paths.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
+import { decodeSource, encodeSource } from "../../../../shared/text/python-encoding.ts";
+import { decodeText } from "../../../../shared/text/text-decoding.ts";
+import { isPicturePath } from "../../../../teaching/lesson/pictures/picture-paths.ts";
 import {
 	documentLimits,
 	type LessonDocument,
@@ -12,11 +16,7 @@ import {
 	mergeFiles,
 	type SiblingFile,
 	titleOf,
-} from "../../../../application/lesson-editor/lesson-document.ts";
-import { QuorateError } from "../../../../shared/errors.ts";
-import { SerialQueue } from "../../../../shared/serial-queue.ts";
-import { decodeSource, encodeSource } from "../../../../shared/text/python-encoding.ts";
-import { decodeText } from "../../../../shared/text/text-decoding.ts";
+} from "../../../../teaching/lesson-editor/lesson-document.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";

@@ -7,7 +7,7 @@ import {
 	type LessonOrigin,
 	lessonFileName,
 	titleOf,
-} from "../../../../application/lesson-editor/lesson-document.ts";
+} from "../../../../teaching/lesson-editor/lesson-document.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { Route } from "../../../shell/route.ts";
 import { readFileText } from "../../../state/file-text.ts";

@@ -1,14 +1,10 @@
 /** Plays the edited lesson with the students' controller, on an action log that exists only in memory. */
 
-import { programBlocksOf } from "../../../../application/lesson/exercise.ts";
-import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import {
-	type ActionLog,
-	isProgramAction,
-	type LessonAction,
-} from "../../../../application/lesson/progress/action-log.ts";
-import { defaultLessonSeed } from "../../../../application/lesson/progress/simulation.ts";
-import { type LessonOutline, locateLine } from "../../../../application/lesson-editor/lesson-document.ts";
+import { programBlocksOf } from "../../../../teaching/lesson/exercise.ts";
+import type { Lesson } from "../../../../teaching/lesson/lesson.ts";
+import { type ActionLog, isProgramAction, type LessonAction } from "../../../../teaching/lesson/progress/action-log.ts";
+import { defaultLessonSeed } from "../../../../teaching/lesson/progress/simulation.ts";
+import { type LessonOutline, locateLine } from "../../../../teaching/lesson-editor/lesson-document.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import { LessonController } from "../../lessons/state/lesson-controller.ts";

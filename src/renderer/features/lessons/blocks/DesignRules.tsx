@@ -1,8 +1,8 @@
 /** What a design task demands: its checks, and the faults to survive. */
 import { Fragment, type ReactElement, useMemo } from "react";
 import { asText, mapsAt } from "../../../../lab-editor/raw-data.ts";
-import { labTextOf, type ProgramBlock } from "../../../../application/lesson/exercise.ts";
 import { readTask } from "../../../../shared/design/task.ts";
+import { labTextOf, type ProgramBlock } from "../../../../teaching/lesson/exercise.ts";
 import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 

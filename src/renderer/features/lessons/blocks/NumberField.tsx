@@ -1,8 +1,8 @@
 /** A number input that shows the parsed value, or the parse error. */
 import { type ReactElement, useId } from "react";
-import { readNewNumber } from "../../../../application/lesson/progress/parameter-value.ts";
-import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
-import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
+import { readNewNumber } from "../../../../teaching/lesson/progress/parameter-value.ts";
+import { inflectNoun } from "../../../../teaching/lesson/text/noun-after-number.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../../../teaching/lesson/text/typed-number.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

@@ -1,9 +1,9 @@
 /** A question with a numeric answer. The expected answer may be computed from the run. */
 
 import type { ReactElement } from "react";
-import { isRight } from "../../../../application/lesson/questions/verdict.ts";
-import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
-import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
+import { isRight } from "../../../../teaching/lesson/questions/verdict.ts";
+import { inflectNoun } from "../../../../teaching/lesson/text/noun-after-number.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../../../teaching/lesson/text/typed-number.ts";
 import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

@@ -2,10 +2,10 @@
 
 import { CircleCheck, CircleX, MessagesSquare, Minus, Plus } from "lucide-react";
 import { type ReactElement, useId } from "react";
-import type { BlockOf } from "../../../../application/lesson/lesson.ts";
-import { optionLabel } from "../../../../application/lesson/option-references.ts";
-import { shownOrder } from "../../../../application/lesson/shuffle.ts";
-import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
+import type { BlockOf } from "../../../../teaching/lesson/lesson.ts";
+import { optionLabel } from "../../../../teaching/lesson/option-references.ts";
+import { shownOrder } from "../../../../teaching/lesson/shuffle.ts";
+import { stripMarkdown } from "../../../../teaching/lesson/text/lesson-text.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

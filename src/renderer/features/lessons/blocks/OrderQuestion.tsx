@@ -2,8 +2,8 @@
 
 import { ArrowDown, ArrowUp } from "lucide-react";
 import type { ReactElement } from "react";
-import { isRight } from "../../../../application/lesson/questions/verdict.ts";
-import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
+import { isRight } from "../../../../teaching/lesson/questions/verdict.ts";
+import { stripMarkdown } from "../../../../teaching/lesson/text/lesson-text.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

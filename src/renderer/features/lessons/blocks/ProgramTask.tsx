@@ -4,9 +4,9 @@
 
 import { CircleCheck } from "lucide-react";
 import type { ReactElement } from "react";
-import { levelShareText } from "../../../../application/assignment/level-credit.ts";
-import { inLanguage, isDesign, isTestCurrent } from "../../../../application/lesson/exercise.ts";
-import type { Level } from "../../../../application/lesson/level.ts";
+import { levelShareText } from "../../../../teaching/assignment/level-credit.ts";
+import { inLanguage, isDesign, isTestCurrent } from "../../../../teaching/lesson/exercise.ts";
+import type { Level } from "../../../../teaching/lesson/level.ts";
 import { CodeText } from "../../../parts/CodeText.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

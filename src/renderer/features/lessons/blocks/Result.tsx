@@ -1,7 +1,7 @@
 /** Shows the student's prediction next to the actual outcome. */
 import { Circle, CircleCheck, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
-import type { BlockOf } from "../../../../application/lesson/lesson.ts";
+import type { BlockOf } from "../../../../teaching/lesson/lesson.ts";
 import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

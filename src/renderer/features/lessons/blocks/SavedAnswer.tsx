@@ -1,6 +1,6 @@
 /** Replaces feedback in an assignment: confirms that the answer is saved, and offers to change it. */
 import type { ReactElement } from "react";
-import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
+import type { BlockProgress } from "../../../../teaching/lesson/progress/progress.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 

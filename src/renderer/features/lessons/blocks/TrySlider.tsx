@@ -1,8 +1,8 @@
 /** The slider of a `try` block. Each release is one trial, as if its value had been typed. */
 import type { ReactElement } from "react";
-import { findOpenBlock } from "../../../../application/lesson/progress/progress.ts";
-import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
-import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
+import { findOpenBlock } from "../../../../teaching/lesson/progress/progress.ts";
+import { inflectNoun } from "../../../../teaching/lesson/text/noun-after-number.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../../../teaching/lesson/text/typed-number.ts";
 import { strings } from "../../../strings.ts";
 import { Slider } from "../../run/panels/slider/Slider.tsx";
 import { useLesson, useLessonState } from "../context.ts";

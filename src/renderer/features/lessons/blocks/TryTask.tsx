@@ -4,7 +4,7 @@
  */
 import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
-import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
+import { inflectNoun } from "../../../../teaching/lesson/text/noun-after-number.ts";
 import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

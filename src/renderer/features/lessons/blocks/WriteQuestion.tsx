@@ -1,6 +1,6 @@
 /** A free-text question. It is not marked automatically; the student compares it with a model answer. */
 import { type ReactElement, useId } from "react";
-import { lessonLimits } from "../../../../application/lesson/lesson.ts";
+import { lessonLimits } from "../../../../teaching/lesson/lesson.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

@@ -1,6 +1,6 @@
 /** Props common to all block components. */
-import type { BlockOf, LessonBlock } from "../../../../application/lesson/lesson.ts";
-import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
+import type { BlockOf, LessonBlock } from "../../../../teaching/lesson/lesson.ts";
+import type { BlockProgress } from "../../../../teaching/lesson/progress/progress.ts";
 
 export interface BlockProps<Kind extends LessonBlock["kind"]> {
 	readonly block: BlockOf<Kind>;

@@ -1,6 +1,6 @@
 /** The components of each kind of question, and what the lesson's main button says meanwhile. */
 import type { ComponentType } from "react";
-import type { BlockOf, Question } from "../../../../application/lesson/lesson.ts";
+import type { BlockOf, Question } from "../../../../teaching/lesson/lesson.ts";
 import { strings } from "../../../strings.ts";
 import { HistoryQuestion } from "../history/HistoryQuestion.tsx";
 import { HistoryStage } from "../history/HistoryStage.tsx";

@@ -2,8 +2,8 @@
  * The values at which the slider of a `try` block stops. They never depend on the solution, so they cannot give it away,
  * and are the same in an assignment. Pure.
  */
-import type { BlockOf } from "../../../../application/lesson/lesson.ts";
-import { type ParameterLimits, rangeInUnit } from "../../../../application/lesson/progress/parameter-value.ts";
+import type { BlockOf } from "../../../../teaching/lesson/lesson.ts";
+import { type ParameterLimits, rangeInUnit } from "../../../../teaching/lesson/progress/parameter-value.ts";
 
 type Range = readonly [min: number, max: number];
 

@@ -2,9 +2,9 @@
 
 import { type ReactElement, useMemo, useRef } from "react";
 import { createPortal } from "react-dom";
-import type { BlockOf } from "../../../../application/lesson/lesson.ts";
-import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
 import { formatAxisTime } from "../../../../shared/time-text.ts";
+import type { BlockOf } from "../../../../teaching/lesson/lesson.ts";
+import { stripMarkdown } from "../../../../teaching/lesson/text/lesson-text.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
 import { labelMarks } from "../../../parts/fault-marks.ts";
 import { useStore } from "../../../state/store.ts";

@@ -3,10 +3,10 @@
  * selects that node.
  */
 import type { CSSProperties, ReactElement, ReactNode } from "react";
-import type { BlockOf } from "../../../../application/lesson/lesson.ts";
-import { formatSelected } from "../../../../application/lesson/progress/selection.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { formatAxisTime } from "../../../../shared/time-text.ts";
+import type { BlockOf } from "../../../../teaching/lesson/lesson.ts";
+import { formatSelected } from "../../../../teaching/lesson/progress/selection.ts";
 import { useStore } from "../../../state/store.ts";
 import { useInvitedClass } from "../../../views/drawing/invited-targets.ts";
 import type { RunController } from "../../run/state/run-controller.ts";

@@ -1,9 +1,9 @@
 /** Plots the result of each trial against the tested value, with a line for the goal. */
 import { type ReactElement, useRef } from "react";
-import type { TryScales } from "../../../../application/lesson/progress/try-scales.ts";
-import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
 import type { Size } from "../../../../drawing/geometry/boxes.ts";
 import { valueText } from "../../../../shared/check/value-text.ts";
+import type { TryScales } from "../../../../teaching/lesson/progress/try-scales.ts";
+import { inflectNoun } from "../../../../teaching/lesson/text/noun-after-number.ts";
 import { strings } from "../../../strings.ts";
 import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
 import { useLessonState } from "../context.ts";

@@ -1,7 +1,7 @@
 /** Hook for the values of a lesson's chart, from the start of the run to the time that it has reached. */
 import { useMemo } from "react";
 import type { CallReply } from "../../../../contract/calls.ts";
-import type { BlockOf } from "../../../../application/lesson/lesson.ts";
+import type { BlockOf } from "../../../../teaching/lesson/lesson.ts";
 import { useStore } from "../../../state/store.ts";
 import { type LogQuery, useLogQuery } from "../../../views/drawing/use-log-query.ts";
 import type { RunController } from "../../run/state/run-controller.ts";

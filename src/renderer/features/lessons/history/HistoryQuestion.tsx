@@ -1,9 +1,9 @@
 /** The text and feedback of a `history` question. The student answers it on the stage; see HistoryStage.tsx. */
 
 import { type ReactElement, useMemo } from "react";
-import { allowedOrders, orderedOperations } from "../../../../application/lesson/consistency/orders.ts";
-import { describeOrderRule, writePlacement } from "../../../../application/lesson/consistency/placement.ts";
-import { isRight } from "../../../../application/lesson/questions/verdict.ts";
+import { allowedOrders, orderedOperations } from "../../../../teaching/lesson/consistency/orders.ts";
+import { describeOrderRule, writePlacement } from "../../../../teaching/lesson/consistency/placement.ts";
+import { isRight } from "../../../../teaching/lesson/questions/verdict.ts";
 import { strings } from "../../../strings.ts";
 import type { BlockProps } from "../blocks/block-props.ts";
 import { Feedback } from "../blocks/Feedback.tsx";

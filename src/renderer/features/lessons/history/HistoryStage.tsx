@@ -1,12 +1,13 @@
 /** The stage of a `history` question: a lane for each client, a bar for each operation, and the student's moments. */
 import { type KeyboardEvent, type PointerEvent, type ReactElement, useRef, useState } from "react";
+import { required } from "../../../../shared/errors.ts";
 import {
 	clientsOf,
 	describeOperation,
 	formatOperation,
 	type HistoryProblem,
-} from "../../../../application/lesson/consistency/history-block.ts";
-import { operationAt, orderedOperations } from "../../../../application/lesson/consistency/orders.ts";
+} from "../../../../teaching/lesson/consistency/history-block.ts";
+import { operationAt, orderedOperations } from "../../../../teaching/lesson/consistency/orders.ts";
 import {
 	allowedSlots,
 	barSlots,
@@ -16,8 +17,7 @@ import {
 	orderOf,
 	type Placement,
 	writePlacement,
-} from "../../../../application/lesson/consistency/placement.ts";
-import { required } from "../../../../shared/errors.ts";
+} from "../../../../teaching/lesson/consistency/placement.ts";
 import { strings } from "../../../strings.ts";
 import type { BlockProps } from "../blocks/block-props.ts";
 import { useLesson, useLessonState } from "../context.ts";

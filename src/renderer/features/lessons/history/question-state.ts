@@ -1,14 +1,14 @@
 /** What the page displays for a `history` question. Pure. */
-import { describeOperation, type HistoryProblem } from "../../../../application/lesson/consistency/history-block.ts";
+import { describeOperation, type HistoryProblem } from "../../../../teaching/lesson/consistency/history-block.ts";
 import {
 	findMistake,
 	findValidOrder,
 	isCompleteOrder,
 	type OrderMistake,
 	operationAt,
-} from "../../../../application/lesson/consistency/orders.ts";
-import { type Placement, placeInOrder, readPlacement } from "../../../../application/lesson/consistency/placement.ts";
-import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
+} from "../../../../teaching/lesson/consistency/orders.ts";
+import { type Placement, placeInOrder, readPlacement } from "../../../../teaching/lesson/consistency/placement.ts";
+import type { BlockProgress } from "../../../../teaching/lesson/progress/progress.ts";
 import { currentInput, isRejected, type LessonState } from "../state/lesson-state.ts";
 import { historyQuestionStrings as labels } from "./strings.ts";
 

@@ -1,6 +1,7 @@
 /** UI strings of a `history` question. */
-import type { HistoryProblem } from "../../../../application/lesson/consistency/history-block.ts";
+
 import { pluralise } from "../../../../shared/plural.ts";
+import type { HistoryProblem } from "../../../../teaching/lesson/consistency/history-block.ts";
 
 export const historyQuestionStrings = {
 	heading: ({ model, client }: HistoryProblem) =>

@@ -2,12 +2,13 @@
  * An invitation asks the student to click the node or link on which a step's button acts. The click then does what the
  * button does, and is logged as the same action. Pure.
  */
-import type { BlockOf, LessonBlock } from "../../../../application/lesson/lesson.ts";
-import { findOpenBlock, type StepProgress } from "../../../../application/lesson/progress/progress.ts";
-import type { RunPoint } from "../../../../application/lesson/progress/simulation.ts";
+
 import { descriptors } from "../../../../shared/command/command.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
+import type { BlockOf, LessonBlock } from "../../../../teaching/lesson/lesson.ts";
+import { findOpenBlock, type StepProgress } from "../../../../teaching/lesson/progress/progress.ts";
+import type { RunPoint } from "../../../../teaching/lesson/progress/simulation.ts";
 import { type CommandTarget, chooseMainTarget, listCommandTargets } from "./command-target.ts";
 import { invitationStrings as labels } from "./strings.ts";
 

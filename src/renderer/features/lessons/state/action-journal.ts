@@ -3,16 +3,16 @@
  * stored actions followed by those not written yet, and retries failed writes.
  */
 
-import { stampActions } from "../../../../application/lesson/editions/layout.ts";
+import { QuorateError } from "../../../../shared/errors.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
+import { stampActions } from "../../../../teaching/lesson/editions/layout.ts";
 import {
 	type ActionLog,
 	type ActionOf,
 	type LessonAction,
 	type LessonLogStore,
 	namesLanguage,
-} from "../../../../application/lesson/progress/action-log.ts";
-import { QuorateError } from "../../../../shared/errors.ts";
-import { SerialQueue } from "../../../../shared/serial-queue.ts";
+} from "../../../../teaching/lesson/progress/action-log.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
 import type { LessonState } from "./lesson-state.ts";
 import { describeUnsavedActions } from "./unsaved-actions.ts";

@@ -1,6 +1,6 @@
 /** Recognises a step that is only about the run which it starts. The run before it could contradict its text. Pure. */
-import type { BlockOf, Lesson } from "../../../../application/lesson/lesson.ts";
-import { isRunBlock } from "../../../../application/lesson/progress/progress.ts";
+import type { BlockOf, Lesson } from "../../../../teaching/lesson/lesson.ts";
+import { isRunBlock } from "../../../../teaching/lesson/progress/progress.ts";
 
 export interface AnnouncedRun {
 	readonly run: BlockOf<"run">;

@@ -1,13 +1,13 @@
 /** Finds the practice lesson that still hides the fault in a lab's runs. No rendering. */
 import type { LabClient } from "../../../../contract/client.ts";
-import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
+import { resolveWork } from "../../../../teaching/lesson/editions/resolve-work.ts";
 import {
 	hasOpenFaultQuestion,
 	hiddenFaultLabIds,
 	untilLastFaultQuestion,
-} from "../../../../application/lesson/fault-questions.ts";
-import { deriveProgress } from "../../../../application/lesson/progress/engine.ts";
-import { defaultLessonSeed } from "../../../../application/lesson/progress/simulation.ts";
+} from "../../../../teaching/lesson/fault-questions.ts";
+import { deriveProgress } from "../../../../teaching/lesson/progress/engine.ts";
+import { defaultLessonSeed } from "../../../../teaching/lesson/progress/simulation.ts";
 import { reportUnless } from "../../../state/ignore-rejection.ts";
 import { userLanguage } from "../../../state/user-language.ts";
 import type { Learners } from "../../learners/state/learner.ts";

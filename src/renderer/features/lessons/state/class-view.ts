@@ -2,7 +2,7 @@
  * Controls the class view, a mode in which a teacher presents a lesson on a projector. It has larger type, and lets
  * the teacher record show-of-hands votes on a question, before and after a class discussion.
  */
-import type { ActionLog } from "../../../../application/lesson/progress/action-log.ts";
+import type { ActionLog } from "../../../../teaching/lesson/progress/action-log.ts";
 import type { Store } from "../../../state/store.ts";
 import { mostVotedOption, type VoteCount, withVoteCount } from "./class-votes.ts";
 import type { LessonState } from "./lesson-state.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lessonAction } from "../../../../application/lesson/progress/action-log.ts";
+import { lessonAction } from "../../../../teaching/lesson/progress/action-log.ts";
 import { mostVotedOption, withVoteCount } from "./class-votes.ts";
 
 test("a count for the second voting round leaves the first round unchanged", () => {

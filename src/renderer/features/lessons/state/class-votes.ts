@@ -2,7 +2,7 @@
  * Tallies a class's show-of-hands votes on a multiple-choice question. There are two rounds, before and after a
  * discussion; `Votes` is indexed by round, then by option. Pure.
  */
-import { logLimits, type Votes } from "../../../../application/lesson/progress/action-log.ts";
+import { logLimits, type Votes } from "../../../../teaching/lesson/progress/action-log.ts";
 
 /** The number of votes for one option in one round. */
 export interface VoteCount {

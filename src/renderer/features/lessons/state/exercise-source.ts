@@ -3,6 +3,8 @@
  * other editors.
  */
 
+import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
+import { languageOf } from "../../../../shared/program/language.ts";
 import {
 	codeDigest,
 	currentCode,
@@ -12,19 +14,17 @@ import {
 	type ProgramBlock,
 	starterCode,
 	testDigest,
-} from "../../../../application/lesson/exercise.ts";
-import { lessonLimits } from "../../../../application/lesson/lesson.ts";
+} from "../../../../teaching/lesson/exercise.ts";
+import { lessonLimits } from "../../../../teaching/lesson/lesson.ts";
 import {
 	type ActionLog,
 	type LessonLogStore,
 	languageField,
 	type SessionLink,
-} from "../../../../application/lesson/progress/action-log.ts";
-import { foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
-import type { LessonCase } from "../../../../application/lesson/progress/progress.ts";
-import { inheritedCode } from "../../../../application/lesson/progress/stages.ts";
-import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
-import { languageOf } from "../../../../shared/program/language.ts";
+} from "../../../../teaching/lesson/progress/action-log.ts";
+import { foldLog } from "../../../../teaching/lesson/progress/lesson-work.ts";
+import type { LessonCase } from "../../../../teaching/lesson/progress/progress.ts";
+import { inheritedCode } from "../../../../teaching/lesson/progress/stages.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../run/state/run-host.ts";

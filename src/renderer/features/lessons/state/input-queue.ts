@@ -3,12 +3,8 @@
  * block or page has gone by its turn.
  */
 
-import {
-	type BlockProgress,
-	findOpenBlock,
-	type StepProgress,
-} from "../../../../application/lesson/progress/progress.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
+import { type BlockProgress, findOpenBlock, type StepProgress } from "../../../../teaching/lesson/progress/progress.ts";
 import type { Store } from "../../../state/store.ts";
 import type { LessonState } from "./lesson-state.ts";
 import { findLineTarget } from "./line-target.ts";

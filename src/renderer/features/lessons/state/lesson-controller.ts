@@ -8,17 +8,19 @@
  * lesson is graded later and gives no feedback; any other is a practice lesson.
  */
 
-import { buildPinActions } from "../../../../application/lesson/editions/layout.ts";
-import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
-import { codeStatus, inLanguage, type ProgramBlock, programBlocksOf } from "../../../../application/lesson/exercise.ts";
+import { askedText } from "../../../../shared/command/command-grammar.ts";
+import type { ProgramLanguage } from "../../../../shared/program/language.ts";
+import { buildPinActions } from "../../../../teaching/lesson/editions/layout.ts";
+import { resolveWork } from "../../../../teaching/lesson/editions/resolve-work.ts";
+import { codeStatus, inLanguage, type ProgramBlock, programBlocksOf } from "../../../../teaching/lesson/exercise.ts";
 import {
 	type ActionLog,
 	type AnswerInput,
 	isProgramAction,
 	type LessonLogStore,
-} from "../../../../application/lesson/progress/action-log.ts";
-import { deriveProgress } from "../../../../application/lesson/progress/engine.ts";
-import { foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
+} from "../../../../teaching/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../../teaching/lesson/progress/engine.ts";
+import { foldLog } from "../../../../teaching/lesson/progress/lesson-work.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -26,19 +28,17 @@ import {
 	type LessonCase,
 	type LessonProgress,
 	stepAt,
-} from "../../../../application/lesson/progress/progress.ts";
-import { parseSelected } from "../../../../application/lesson/progress/selection.ts";
-import { editorLanguage } from "../../../../application/lesson/progress/stages.ts";
+} from "../../../../teaching/lesson/progress/progress.ts";
+import { parseSelected } from "../../../../teaching/lesson/progress/selection.ts";
+import { editorLanguage } from "../../../../teaching/lesson/progress/stages.ts";
 import {
 	buildCommandActions,
 	buildPassedExerciseActions,
 	buildRestartActions,
-} from "../../../../application/lesson/progress/student-actions.ts";
-import { isTypedLine } from "../../../../application/lesson/progress/turns.ts";
-import { findCorrectSelection } from "../../../../application/lesson/questions/select.ts";
-import { resolveWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
-import { askedText } from "../../../../shared/command/command-grammar.ts";
-import type { ProgramLanguage } from "../../../../shared/program/language.ts";
+} from "../../../../teaching/lesson/progress/student-actions.ts";
+import { isTypedLine } from "../../../../teaching/lesson/progress/turns.ts";
+import { findCorrectSelection } from "../../../../teaching/lesson/questions/select.ts";
+import { resolveWalkthrough } from "../../../../teaching/lesson/walkthrough/resolve.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";

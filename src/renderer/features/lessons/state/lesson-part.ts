@@ -1,5 +1,5 @@
 /** Where a lesson opens for the start page's entries of its two parts. No rendering. */
-import { type LessonPart, requiredStepCount } from "../../../../application/lesson/step-count.ts";
+import { type LessonPart, requiredStepCount } from "../../../../teaching/lesson/step-count.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 /** Undefined if the lesson should stay where the student left it. */

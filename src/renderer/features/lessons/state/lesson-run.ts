@@ -3,7 +3,7 @@
  * commands and simulation time) that the lesson engine computed. It does not affect the student's progress, and is
  * rebuilt after a reload.
  */
-import { canContinueTo, type RunPoint } from "../../../../application/lesson/progress/simulation.ts";
+import { canContinueTo, type RunPoint } from "../../../../teaching/lesson/progress/simulation.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { RunController } from "../../run/state/run-controller.ts";

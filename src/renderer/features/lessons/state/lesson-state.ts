@@ -6,9 +6,9 @@
  * before seeing the run.
  */
 
-import type { ResolvedWork } from "../../../../application/lesson/editions/resolve-work.ts";
-import { type AnswerInput, isSameAnswer } from "../../../../application/lesson/progress/action-log.ts";
-import { readNewNumber } from "../../../../application/lesson/progress/parameter-value.ts";
+import type { ResolvedWork } from "../../../../teaching/lesson/editions/resolve-work.ts";
+import { type AnswerInput, isSameAnswer } from "../../../../teaching/lesson/progress/action-log.ts";
+import { readNewNumber } from "../../../../teaching/lesson/progress/parameter-value.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -16,9 +16,9 @@ import {
 	type LessonCase,
 	type LessonProgress,
 	type StepProgress,
-} from "../../../../application/lesson/progress/progress.ts";
-import type { Selected } from "../../../../application/lesson/progress/selection.ts";
-import { isQuestion, kindOf } from "../../../../application/lesson/questions/question-kinds.ts";
+} from "../../../../teaching/lesson/progress/progress.ts";
+import type { Selected } from "../../../../teaching/lesson/progress/selection.ts";
+import { isQuestion, kindOf } from "../../../../teaching/lesson/questions/question-kinds.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openBlockIndex, type StepValues } from "./step-view.ts";
 import type { Walk } from "./walk.ts";

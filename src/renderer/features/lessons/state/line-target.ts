@@ -1,5 +1,5 @@
 /** Decides where a line that the student types at a lesson's terminal goes. Pure. */
-import { type BlockProgress, findOpenBlock } from "../../../../application/lesson/progress/progress.ts";
+import { type BlockProgress, findOpenBlock } from "../../../../teaching/lesson/progress/progress.ts";
 import type { LessonState } from "./lesson-state.ts";
 
 /**

@@ -1,7 +1,7 @@
 /** Translates a press of a step's main button into actions for the student's log. Pure. */
-import type { ActionLog, LessonAction } from "../../../../application/lesson/progress/action-log.ts";
-import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
-import { buildNextStepActions, buildRestartActions } from "../../../../application/lesson/progress/student-actions.ts";
+import type { ActionLog, LessonAction } from "../../../../teaching/lesson/progress/action-log.ts";
+import type { BlockProgress } from "../../../../teaching/lesson/progress/progress.ts";
+import { buildNextStepActions, buildRestartActions } from "../../../../teaching/lesson/progress/student-actions.ts";
 import { currentInput, findSkippedStep, type LessonState, type MainAction } from "./lesson-state.ts";
 
 /** Empty if there is nothing to submit. */

@@ -2,7 +2,7 @@
  * Moves the simulation runs that a lesson displays to a run point (`RunPoint`: a lab setup, seed, commands and
  * simulation time), instantly or animated, and implements play, seek and speed. Never affects the student's progress.
  */
-import { canContinueTo, type RunPoint } from "../../../../application/lesson/progress/simulation.ts";
+import { canContinueTo, type RunPoint } from "../../../../teaching/lesson/progress/simulation.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import type { Store } from "../../../state/store.ts";

@@ -4,9 +4,9 @@
  */
 import { LRUCache } from "lru-cache";
 import type { LabClient } from "../../../../contract/client.ts";
-import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import type { Simulated, SimulationResult } from "../../../../application/lesson/progress/simulation.ts";
-import { expressionsInLesson } from "../../../../application/lesson/text/expressions.ts";
+import type { Lesson } from "../../../../teaching/lesson/lesson.ts";
+import type { Simulated, SimulationResult } from "../../../../teaching/lesson/progress/simulation.ts";
+import { expressionsInLesson } from "../../../../teaching/lesson/text/expressions.ts";
 
 export class SimulationClient {
 	readonly #client: LabClient;

@@ -4,8 +4,8 @@
  * simulation state by lab setup, seed, commands and time. Pure.
  */
 
-import { isDesign, type ProgramBlock } from "../../../../application/lesson/exercise.ts";
-import type { Lesson, Remark } from "../../../../application/lesson/lesson.ts";
+import { isDesign, type ProgramBlock } from "../../../../teaching/lesson/exercise.ts";
+import type { Lesson, Remark } from "../../../../teaching/lesson/lesson.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -15,8 +15,8 @@ import {
 	type LessonCase,
 	type LessonProgress,
 	type StepProgress,
-} from "../../../../application/lesson/progress/progress.ts";
-import { findRemarks } from "../../../../application/lesson/progress/remarks.ts";
+} from "../../../../teaching/lesson/progress/progress.ts";
+import { findRemarks } from "../../../../teaching/lesson/progress/remarks.ts";
 import {
 	isSameState,
 	type RunPoint,
@@ -24,12 +24,12 @@ import {
 	type Simulated,
 	valueFormatter,
 	valuesAt,
-} from "../../../../application/lesson/progress/simulation.ts";
-import { expectedNumber } from "../../../../application/lesson/questions/number.ts";
-import { replacesDrawing } from "../../../../application/lesson/questions/question-kinds.ts";
-import { expressionsInLesson } from "../../../../application/lesson/text/expressions.ts";
-import { fillPlaceholders } from "../../../../application/lesson/text/lesson-text.ts";
-import type { TypedNumber } from "../../../../application/lesson/text/typed-number.ts";
+} from "../../../../teaching/lesson/progress/simulation.ts";
+import { expectedNumber } from "../../../../teaching/lesson/questions/number.ts";
+import { replacesDrawing } from "../../../../teaching/lesson/questions/question-kinds.ts";
+import { expressionsInLesson } from "../../../../teaching/lesson/text/expressions.ts";
+import { fillPlaceholders } from "../../../../teaching/lesson/text/lesson-text.ts";
+import type { TypedNumber } from "../../../../teaching/lesson/text/typed-number.ts";
 import { findAnnouncedRun } from "./announced-run.ts";
 import { queryTrialPlot, type TrialPlot } from "./trial-plot.ts";
 

@@ -1,6 +1,6 @@
 /** Detects input that does not count, because another tab answered its question first. Pure. */
-import { type ActionLog, type AnswerInput, isSameAnswer } from "../../../../application/lesson/progress/action-log.ts";
-import type { LessonProgress } from "../../../../application/lesson/progress/progress.ts";
+import { type ActionLog, type AnswerInput, isSameAnswer } from "../../../../teaching/lesson/progress/action-log.ts";
+import type { LessonProgress } from "../../../../teaching/lesson/progress/progress.ts";
 
 /** The latest input of one tab for each question. The log cannot tell, because all tabs share it. */
 export class TabInputs {

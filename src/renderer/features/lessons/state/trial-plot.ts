@@ -1,15 +1,16 @@
 /** The points of a `try` block's plot. A block can have one if it shows a single value with a label. Pure. */
-import type { BlockOf } from "../../../../application/lesson/lesson.ts";
-import { parametersWithValue } from "../../../../application/lesson/progress/parameter-value.ts";
-import type { BlockProgress, Trial } from "../../../../application/lesson/progress/progress.ts";
+
+import { canonicalJson } from "../../../../shared/encoding/canonical-json.ts";
+import type { BlockOf } from "../../../../teaching/lesson/lesson.ts";
+import { parametersWithValue } from "../../../../teaching/lesson/progress/parameter-value.ts";
+import type { BlockProgress, Trial } from "../../../../teaching/lesson/progress/progress.ts";
 import {
 	type RunPoint,
 	type RunValue,
 	type Simulated,
 	valuesAt,
-} from "../../../../application/lesson/progress/simulation.ts";
-import { labelledValueOf } from "../../../../application/lesson/progress/try-scales.ts";
-import { canonicalJson } from "../../../../shared/encoding/canonical-json.ts";
+} from "../../../../teaching/lesson/progress/simulation.ts";
+import { labelledValueOf } from "../../../../teaching/lesson/progress/try-scales.ts";
 
 export interface PlottedTrial extends Pick<Trial, "value"> {
 	/** `earlier`: the run that the student saw before the task. */

@@ -1,8 +1,8 @@
 /** Describes the actions of a lesson that are not stored, for a student who must repeat them. Pure. */
 
-import { inLanguage } from "../../../../application/lesson/exercise.ts";
-import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import { type ActionLog, storedLanguage } from "../../../../application/lesson/progress/action-log.ts";
+import { inLanguage } from "../../../../teaching/lesson/exercise.ts";
+import type { Lesson } from "../../../../teaching/lesson/lesson.ts";
+import { type ActionLog, storedLanguage } from "../../../../teaching/lesson/progress/action-log.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";
 

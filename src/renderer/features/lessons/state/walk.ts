@@ -1,6 +1,6 @@
 /** The position in an open walkthrough, and the answers to its questions. Both are local to this tab. Pure. */
-import type { ResolvedWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
-import type { WalkthroughBlock } from "../../../../application/lesson/walkthrough/walkthrough.ts";
+import type { ResolvedWalkthrough } from "../../../../teaching/lesson/walkthrough/resolve.ts";
+import type { WalkthroughBlock } from "../../../../teaching/lesson/walkthrough/walkthrough.ts";
 
 export interface Walk extends ResolvedWalkthrough {
 	/** Of the block, in the action log. */

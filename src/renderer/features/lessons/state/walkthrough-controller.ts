@@ -1,7 +1,7 @@
 /** Opens, steps through and closes the walkthroughs of a lesson. The only writer of an open `LessonState.walk`. */
-import type { ActionLog } from "../../../../application/lesson/progress/action-log.ts";
-import { type BlockProgress, findOpenBlock } from "../../../../application/lesson/progress/progress.ts";
-import type { ResolvedWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
+import type { ActionLog } from "../../../../teaching/lesson/progress/action-log.ts";
+import { type BlockProgress, findOpenBlock } from "../../../../teaching/lesson/progress/progress.ts";
+import type { ResolvedWalkthrough } from "../../../../teaching/lesson/walkthrough/resolve.ts";
 import type { Store } from "../../../state/store.ts";
 import type { RunHost } from "../../run/state/run-host.ts";
 import { walkthroughStrings } from "../strings/walkthrough.ts";

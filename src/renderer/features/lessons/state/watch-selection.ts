@@ -1,7 +1,7 @@
 /** Turns what the student selects in the drawing into input for an open `select` block. */
-import type { AnswerInput } from "../../../../application/lesson/progress/action-log.ts";
-import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
-import { expectedKind, formatSelected } from "../../../../application/lesson/progress/selection.ts";
+import type { AnswerInput } from "../../../../teaching/lesson/progress/action-log.ts";
+import type { BlockProgress } from "../../../../teaching/lesson/progress/progress.ts";
+import { expectedKind, formatSelected } from "../../../../teaching/lesson/progress/selection.ts";
 import type { Store } from "../../../state/store.ts";
 import { currentInput, type LessonState } from "./lesson-state.ts";
 

@@ -1,8 +1,8 @@
 /** The open question of a walkthrough, and the response to its answer. */
 import { type ReactElement, useEffect, useId, useRef } from "react";
-import { optionLabel } from "../../../../application/lesson/option-references.ts";
-import { findReferences } from "../../../../application/lesson/pictures/pictures.ts";
-import { shownOrder } from "../../../../application/lesson/shuffle.ts";
+import { optionLabel } from "../../../../teaching/lesson/option-references.ts";
+import { findReferences } from "../../../../teaching/lesson/pictures/pictures.ts";
+import { shownOrder } from "../../../../teaching/lesson/shuffle.ts";
 import { Feedback } from "../blocks/Feedback.tsx";
 import { useLesson } from "../context.ts";
 import { focusMainButton } from "../input-focus.ts";

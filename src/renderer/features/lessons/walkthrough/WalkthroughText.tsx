@@ -2,8 +2,8 @@
 
 import { ArrowLeft, Footprints, X } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
-import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
 import { formatTimeAmong } from "../../../../shared/time-text.ts";
+import type { BlockProgress } from "../../../../teaching/lesson/progress/progress.ts";
 import { scrollIntoView } from "../../../parts/scroll-into-view.ts";
 import { useLesson } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

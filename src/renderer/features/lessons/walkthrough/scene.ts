@@ -1,8 +1,8 @@
 /** The arrows and tags that are drawn at one moment of a walkthrough. Pure. */
 
-import type { Mark, Moment } from "../../../../application/lesson/walkthrough/walkthrough.ts";
 import type { Arrow, Tag, WalkthroughScene } from "../../../../drawing/topology/story/walkthrough-layout.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
+import type { Mark, Moment } from "../../../../teaching/lesson/walkthrough/walkthrough.ts";
 import { walkthroughStrings as labels } from "../strings/walkthrough.ts";
 
 /** A mark with its latest label. */

@@ -1,6 +1,6 @@
 /** Finds the comments that the teacher can use again. Pure. */
-import type { Mark } from "../../../../application/marking/attempts.ts";
-import type { ClassResults } from "../../../../application/marking/class-results.ts";
+import type { Mark } from "../../../../teaching/marking/attempts.ts";
+import type { ClassResults } from "../../../../teaching/marking/class-results.ts";
 
 const suggestionsMax = 6;
 

@@ -1,5 +1,5 @@
 /** The order in which the teacher goes through answers. */
-import type { ClassResults } from "../../../../application/marking/class-results.ts";
+import type { ClassResults } from "../../../../teaching/marking/class-results.ts";
 
 export interface OpenAnswer {
 	readonly student: string;

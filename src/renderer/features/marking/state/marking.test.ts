@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { MarkedHandIn } from "../../../../application/assignment/marked-hand-in.ts";
-import { deriveClassResults } from "../../../../application/marking/class-results.ts";
-import type { MarkEdit, MarkValue, TeacherMark } from "../../../../application/marking/records.ts";
+import type { MarkedHandIn } from "../../../../teaching/assignment/marked-hand-in.ts";
+import { deriveClassResults } from "../../../../teaching/marking/class-results.ts";
+import type { MarkEdit, MarkValue, TeacherMark } from "../../../../teaching/marking/records.ts";
 import { Marking, type MarkingDependencies } from "./marking.ts";
 import { preserveSelection } from "./marking-order.ts";
 

@@ -6,16 +6,16 @@
 import type { CallReply } from "../../../../contract/calls.ts";
 import type { LabClient } from "../../../../contract/client.ts";
 import { uploadPartBytesMax } from "../../../../contract/file-calls.ts";
-import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../application/marking/attempts.ts";
+import { SerialQueue } from "../../../../shared/serial-queue.ts";
+import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../teaching/marking/attempts.ts";
 import {
 	type ClassResults,
 	deriveClassResults,
 	type StudentResult,
-} from "../../../../application/marking/class-results.ts";
-import type { Correction } from "../../../../application/marking/key-correction.ts";
-import { type Change, type NewDecision, withBasis } from "../../../../application/marking/overrides.ts";
-import { hasOutgrownWorksheet } from "../../../../application/marking/worksheet-age.ts";
-import { SerialQueue } from "../../../../shared/serial-queue.ts";
+} from "../../../../teaching/marking/class-results.ts";
+import type { Correction } from "../../../../teaching/marking/key-correction.ts";
+import { type Change, type NewDecision, withBasis } from "../../../../teaching/marking/overrides.ts";
+import { hasOutgrownWorksheet } from "../../../../teaching/marking/worksheet-age.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import type { TableViewState } from "../../../state/table-view.ts";

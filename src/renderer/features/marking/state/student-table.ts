@@ -7,7 +7,7 @@ import {
 	type QuestionSummary,
 	type StudentResult,
 	studentLabel,
-} from "../../../../application/marking/class-results.ts";
+} from "../../../../teaching/marking/class-results.ts";
 import type { SortValue, TableSource } from "../../../state/table-view.ts";
 
 /** The other columns are the questions, by their names, which contain a slash. */

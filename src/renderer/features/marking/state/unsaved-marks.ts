@@ -1,7 +1,7 @@
 /** Describes the marks and decisions that are not stored, for a teacher who must repeat them. Pure. */
-import { type ClassResults, studentLabel } from "../../../../application/marking/class-results.ts";
-import { formatTicks } from "../../../../application/marking/criteria.ts";
-import type { Decision, MarkEdit } from "../../../../application/marking/records.ts";
+import { type ClassResults, studentLabel } from "../../../../teaching/marking/class-results.ts";
+import { formatTicks } from "../../../../teaching/marking/criteria.ts";
+import type { Decision, MarkEdit } from "../../../../teaching/marking/records.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";
 

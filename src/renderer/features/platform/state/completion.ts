@@ -2,7 +2,7 @@
 import type { Capability } from "../../../../contract/capabilities.ts";
 import { builtInNeeds } from "../../../../contract/material-needs.ts";
 import type { AssignmentSummary, LearnerView } from "../../../../contract/progress-calls.ts";
-import type { CourseItem } from "../../../../application/course/course.ts";
+import type { CourseItem } from "../../../../teaching/course/course.ts";
 
 export interface CourseMaterial {
 	readonly items: readonly CourseItem[];

@@ -8,8 +8,8 @@
  */
 import type { CallReply } from "../../../../contract/calls.ts";
 import type { LabClient } from "../../../../contract/client.ts";
-import { formatCopy, parseCopy, type UnreadableCopy } from "../../../../application/platform/copy-text.ts";
-import { getValue, type PlatformLaunch, succeeded } from "../../../../application/platform/scorm.ts";
+import { formatCopy, parseCopy, type UnreadableCopy } from "../../../../teaching/platform/copy-text.ts";
+import { getValue, type PlatformLaunch, succeeded } from "../../../../teaching/platform/scorm.ts";
 import { Store } from "../../../state/store.ts";
 import type { Learners } from "../../learners/state/learner.ts";
 

@@ -2,11 +2,7 @@
  * Handlers of the window actions. Their labels, shortcuts and menus are in src/contract/window-actions.ts.
  */
 
-import {
-	type WindowActionEntry,
-	type WindowActionId,
-	windowActions,
-} from "../../../../contract/window-actions.ts";
+import { type WindowActionEntry, type WindowActionId, windowActions } from "../../../../contract/window-actions.ts";
 import { isLost } from "../../../../drawing/flights.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
 import { required } from "../../../../shared/errors.ts";

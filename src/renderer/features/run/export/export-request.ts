@@ -1,8 +1,8 @@
 /** Builds the requests for an export and its preview. */
 import type { CallRequest } from "../../../../contract/calls.ts";
 import { previewBytesMax } from "../../../../contract/export-calls.ts";
-import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import type { ExportFormat } from "../../../../shared/session/export-formats.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";

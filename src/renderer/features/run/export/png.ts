@@ -1,6 +1,7 @@
 /** Rasterises an SVG to PNG at print resolution, and copies the SVG's metadata. */
-import { type ExportMetadata, serialiseMetadataAscii } from "../../../../shared/session/export-metadata.ts";
+
 import { required } from "../../../../shared/errors.ts";
+import { type ExportMetadata, serialiseMetadataAscii } from "../../../../shared/session/export-metadata.ts";
 import { insertTextChunks, type PngText, withResolution } from "./png-text.ts";
 
 /** The width of the text on an A4 page. */

@@ -3,11 +3,6 @@
  * report. Loads its own data, so the view need not be open.
  */
 
-import {
-	buildExportMetadata,
-	type ExportScope,
-	serialiseMetadataAscii,
-} from "../../../../shared/session/export-metadata.ts";
 import { timelineSvg, timelineWidthPx } from "../../../../drawing/event-timeline/timeline-svg.ts";
 import { drawingLabels } from "../../../../drawing/labels.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
@@ -17,6 +12,11 @@ import { offSparesIn } from "../../../../drawing/topology/spare-tiles.ts";
 import type { StoryPicture } from "../../../../drawing/topology/story/story-painter.ts";
 import { type PictureAside, type PictureSentence, topologySvg } from "../../../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
+import {
+	buildExportMetadata,
+	type ExportScope,
+	serialiseMetadataAscii,
+} from "../../../../shared/session/export-metadata.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import type { RunController } from "../state/run-controller.ts";

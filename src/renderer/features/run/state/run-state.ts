@@ -3,7 +3,6 @@
 import type { PagedEvent } from "../../../../contract/event-page.ts";
 import type { BranchSummary } from "../../../../contract/log-calls.ts";
 import type { RunMode } from "../../../../contract/window-actions.ts";
-import type { BranchOrigin, NumberedNote } from "../../../../shared/session/note-pins.ts";
 import { initialOrder, type LaneOrder } from "../../../../drawing/event-timeline/lanes.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
@@ -14,6 +13,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "../../../../shared/projection/causal-cone.ts";
 import type { ConeRings } from "../../../../shared/projection/cone-rings.ts";
 import { type NodeRoles, noNodeRoles } from "../../../../shared/projection/node-roles.ts";
+import type { BranchOrigin, NumberedNote } from "../../../../shared/session/note-pins.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
 import type {

@@ -1,6 +1,7 @@
 /** Connects the faults of a snapshot, and those that an explanation blames, with the account's fault periods. Pure. */
-import { readableLine } from "../../../../shared/batch/cause-text.ts";
+
 import type { FailureCauses } from "../../../../contract/cause-calls.ts";
+import { readableLine } from "../../../../shared/batch/cause-text.ts";
 import { rateSetBy } from "../../../../shared/command/command-notices.ts";
 import { givesCommand } from "../../../../shared/command/command-source.ts";
 import { withDisplayWords } from "../../../../shared/command/command-verbs.ts";

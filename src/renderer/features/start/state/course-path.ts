@@ -1,7 +1,7 @@
 /** The order of lessons in a student's courses, which takes precedence over the built-in path, and opening dates. */
 import type { CourseView } from "../../../../contract/course-calls.ts";
-import { type CourseItem, hasItem } from "../../../../application/course/course.ts";
-import type { LessonSummary } from "../../../../application/lesson/lesson.ts";
+import { type CourseItem, hasItem } from "../../../../teaching/course/course.ts";
+import type { LessonSummary } from "../../../../teaching/lesson/lesson.ts";
 import { readStored, writeStored } from "../../../state/session-storage.ts";
 import type { Learners } from "../../learners/state/learner.ts";
 

@@ -2,11 +2,11 @@
 import type { CallReply } from "../../../../contract/calls.ts";
 import type { CourseView } from "../../../../contract/course-calls.ts";
 import { builtInNeeds } from "../../../../contract/material-needs.ts";
-import type { CourseItem } from "../../../../application/course/course.ts";
-import type { LessonListing } from "../../../../application/lesson/lesson-listing.ts";
-import { positionOnPath } from "../../../../application/lesson/lesson-order.ts";
 import { groupByTopic } from "../../../../shared/lab/topics.ts";
 import { type Searchable, searchItems } from "../../../../shared/text/keyword-search.ts";
+import type { CourseItem } from "../../../../teaching/course/course.ts";
+import type { LessonListing } from "../../../../teaching/lesson/lesson-listing.ts";
+import { positionOnPath } from "../../../../teaching/lesson/lesson-order.ts";
 import type { LabSummary } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { coursePath } from "./course-path.ts";

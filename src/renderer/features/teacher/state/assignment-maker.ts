@@ -1,7 +1,8 @@
 /** Creates an assignment in the library. Outlives its dialog, so that closing that does not lose the form. No rendering. */
-import { qualifiedQuestionId } from "../../../../application/assignment/questions.ts";
+
 import type { CallRequest } from "../../../../contract/calls.ts";
 import type { ProgramLanguage } from "../../../../shared/program/language.ts";
+import { qualifiedQuestionId } from "../../../../teaching/assignment/questions.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

@@ -2,6 +2,10 @@
  * Holds what the teacher has entered to correct each assignment, and what that would change. Outlives the dialogs, so
  * that a decision from one of them also counts in the next. No rendering.
  */
+
+import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
+import type { LabClient } from "../../../../contract/client.ts";
+import { errorSentences, QuorateError, required } from "../../../../shared/errors.ts";
 import {
 	type ChangedAnswer,
 	type CorrectionChoices,
@@ -9,10 +13,7 @@ import {
 	type ListedQuestion,
 	listUndecided,
 	noChoices,
-} from "../../../../application/assignment/correction/correction.ts";
-import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
-import type { LabClient } from "../../../../contract/client.ts";
-import { errorSentences, QuorateError, required } from "../../../../shared/errors.ts";
+} from "../../../../teaching/assignment/correction/correction.ts";
 import { Store } from "../../../state/store.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";

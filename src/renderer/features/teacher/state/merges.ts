@@ -1,6 +1,6 @@
 /** Opens the backup of an assignment, and merges it once the teacher has seen its effects. No rendering. */
 import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
-import type { MergeChoices, MergeReview } from "../../../../application/marking/merge/merge-review.ts";
+import type { MergeChoices, MergeReview } from "../../../../teaching/marking/merge/merge-review.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import { uploadParts } from "../../../state/upload.ts";
 import { strings } from "../../../strings.ts";

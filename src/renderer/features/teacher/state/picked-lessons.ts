@@ -4,9 +4,9 @@
  */
 
 import type { CallRequest } from "../../../../contract/calls.ts";
-import { lessonIdFor } from "../../../../application/lesson/lesson-id.ts";
-import type { LabFiles } from "../../../../application/lesson/parsing/lab-validator.ts";
-import type { PictureFiles } from "../../../../application/lesson/pictures/pictures.ts";
+import { lessonIdFor } from "../../../../teaching/lesson/lesson-id.ts";
+import type { LabFiles } from "../../../../teaching/lesson/parsing/lab-validator.ts";
+import type { PictureFiles } from "../../../../teaching/lesson/pictures/pictures.ts";
 
 export interface PickedFile {
 	readonly fileName: string;

@@ -1,7 +1,7 @@
 /** Saves a course or an assignment for students, in the form that the teacher has chosen. No rendering. */
 import type { CallRequest } from "../../../../contract/calls.ts";
 import type { TeachingItem } from "../../../../contract/teaching-calls.ts";
-import type { Publication } from "../../../../application/course/publication.ts";
+import type { Publication } from "../../../../teaching/course/publication.ts";
 import type { TeachingHost } from "./teaching.ts";
 
 interface PublishRequest extends Pick<CallRequest<"coursePlans.publish">, "shown" | "confirmed"> {

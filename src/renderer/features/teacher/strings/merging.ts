@@ -1,6 +1,7 @@
 /** UI strings for saving and merging the backup of an assignment. */
-import type { TotalChange } from "../../../../application/marking/records.ts";
+
 import { pluralise } from "../../../../shared/plural.ts";
+import type { TotalChange } from "../../../../teaching/marking/records.ts";
 
 export const mergingStrings = {
 	sharingHint: "Send it to a colleague to share the marking. They need the hand-ins too.",

@@ -1,7 +1,7 @@
 /** The state of a course's table of marks, which is derived again after every change. No rendering. */
 import type { CallReply, CallRequest } from "../../../../contract/calls.ts";
 import type { ClassEdit, ClassEffect } from "../../../../contract/term-calls.ts";
-import { markingLimits } from "../../../../application/marking/records.ts";
+import { markingLimits } from "../../../../teaching/marking/records.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import { readFileBytes } from "../../../state/file-text.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";

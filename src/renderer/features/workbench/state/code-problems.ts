@@ -4,13 +4,13 @@
  */
 
 import { toEditorText } from "../../../../lab-editor/text/code-mirror-text.ts";
-import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
-import { findPythonSyntaxErrors } from "../../../../application/program-check/python-syntax.ts";
-import { findWarnings, mainPathsOf } from "../../../../application/program-check/warnings.ts";
 import { messageWithCallers, type WaitNote } from "../../../../shared/check/wait-note.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { findProblems, type ProgramProblem } from "../../../../shared/program/bundle.ts";
 import type { Program } from "../../../../shared/program/program.ts";
+import type { ProgramApi } from "../../../../teaching/program-check/program-api.ts";
+import { findPythonSyntaxErrors } from "../../../../teaching/program-check/python-syntax.ts";
+import { findWarnings, mainPathsOf } from "../../../../teaching/program-check/warnings.ts";
 import { strings } from "../../../strings.ts";
 import type { NodeError } from "./workbench-run.ts";
 

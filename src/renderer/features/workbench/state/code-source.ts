@@ -1,8 +1,8 @@
 /** Where the workbench's code is stored: a lesson's action log, or the files of a library lab. Types only. */
 
-import type { Level } from "../../../../application/lesson/level.ts";
-import type { SessionLink } from "../../../../application/lesson/progress/action-log.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
+import type { Level } from "../../../../teaching/lesson/level.ts";
+import type { SessionLink } from "../../../../teaching/lesson/progress/action-log.ts";
 import type { Store } from "../../../state/store.ts";
 
 export interface CodeState {

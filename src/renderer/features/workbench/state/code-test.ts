@@ -1,15 +1,15 @@
 /** Runs the workbench's test as a job of the lab service, and follows its progress. No rendering. */
 
-import { type LevelVerdict, levelsToTest, levelVerdicts } from "../../../../application/assignment/program-verdict.ts";
-import { testSpec } from "../../../../shared/batch/test-spec.ts";
-import { type TestVerdict, testVerdict } from "../../../../shared/batch/test-verdict.ts";
 import type { SearchView } from "../../../../contract/batch-calls.ts";
 import type { LabClient } from "../../../../contract/client.ts";
-import { codeDigest } from "../../../../application/lesson/exercise.ts";
-import { type Level, levelSpec } from "../../../../application/lesson/level.ts";
+import { testSpec } from "../../../../shared/batch/test-spec.ts";
+import { type TestVerdict, testVerdict } from "../../../../shared/batch/test-verdict.ts";
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { SearchProgress, SearchSpec } from "../../../../shared/search/search-spec.ts";
+import { type LevelVerdict, levelsToTest, levelVerdicts } from "../../../../teaching/assignment/program-verdict.ts";
+import { codeDigest } from "../../../../teaching/lesson/exercise.ts";
+import { type Level, levelSpec } from "../../../../teaching/lesson/level.ts";
 import { reportUnless } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import type { CodeSource } from "./code-source.ts";

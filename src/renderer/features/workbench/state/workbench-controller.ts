@@ -3,14 +3,14 @@
  * rendering.
  */
 
-import { codeDigest } from "../../../../application/lesson/exercise.ts";
-import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
 import { scenarioLine } from "../../../../shared/command/command-grammar.ts";
 import { parseLoggedRule } from "../../../../shared/command/logged-command.ts";
 import type { ScheduledCommand } from "../../../../shared/plan/plan.ts";
 import { attachFiles, detachFiles, isSameFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../../../shared/program/source-path.ts";
 import { serviceNamesOf } from "../../../../shared/projection/program-nodes.ts";
+import { codeDigest } from "../../../../teaching/lesson/exercise.ts";
+import type { ProgramApi } from "../../../../teaching/program-check/program-api.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";

@@ -1,8 +1,8 @@
 /** One note in the notes panel, with its place and the buttons that edit, move and delete it. */
 import { MapPin, Pencil, Trash2 } from "lucide-react";
 import type { FormEvent, MouseEvent, ReactElement } from "react";
-import { pinTimeUs } from "../../../../../shared/session/note-pins.ts";
 import { branchLabel } from "../../../../../shared/projection/common-labels.ts";
+import { pinTimeUs } from "../../../../../shared/session/note-pins.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { CurvePlot } from "../../../../drawing/CurvePlot.tsx";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";

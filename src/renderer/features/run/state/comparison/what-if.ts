@@ -3,9 +3,9 @@
  * Also finds the commands that do not act in it as they did in the original. No rendering.
  */
 
-import type { Fix } from "../../../../../shared/batch/explanation.ts";
 import { readEventPage } from "../../../../../contract/event-page.ts";
 import { roleResolver } from "../../../../../os/profiles.ts";
+import type { Fix } from "../../../../../shared/batch/explanation.ts";
 import { type CommandChange, carryOver, targetNames } from "../../../../../shared/command/carry-over.ts";
 import { descriptors } from "../../../../../shared/command/command.ts";
 import { subtractCommands } from "../../../../../shared/command/command-differences.ts";

@@ -1,9 +1,9 @@
 /** Lists, adds, edits, moves and deletes the notes in the current run's session. */
 import type { LabClient } from "../../../../../contract/client.ts";
 import { noteCharsMax } from "../../../../../contract/session-calls.ts";
+import { QuorateError } from "../../../../../shared/errors.ts";
 import { type NumberedNote, numberNotes } from "../../../../../shared/session/note-pins.ts";
 import type { NotePin } from "../../../../../shared/session/session.ts";
-import { QuorateError } from "../../../../../shared/errors.ts";
 import type { NoteView } from "../../../../state/contract-types.ts";
 import type { Store } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";

@@ -1,7 +1,8 @@
 /** The times at which a watched session stops, and the pace between them. No rendering, and no state. */
-import type { NumberedNote } from "../../../../../shared/session/note-pins.ts";
+
 import { capitalise } from "../../../../../shared/check/check-sentence.ts";
 import type { TurningPoint } from "../../../../../shared/narration/turning-point.ts";
+import type { NumberedNote } from "../../../../../shared/session/note-pins.ts";
 import { sentence } from "../../../../strings/words.ts";
 
 export interface Stop {

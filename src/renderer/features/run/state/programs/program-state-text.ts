@@ -1,10 +1,10 @@
 /** Formats and compares the JSON that programs show and send. Pure. */
 
-import { inflectNoun } from "../../../../../application/lesson/text/noun-after-number.ts";
 import type { PlainValue } from "../../../../../shared/codec.ts";
 import { oneLine, preview, type Spelling } from "../../../../../shared/events/preview.ts";
 import { hasFields, type JsonFields } from "../../../../../shared/events/program-messages.ts";
 import { pluralise } from "../../../../../shared/plural.ts";
+import { inflectNoun } from "../../../../../teaching/lesson/text/noun-after-number.ts";
 
 const valueCharsMax = 200;
 /** About one line of a panel. A shorter value is never cut. */
