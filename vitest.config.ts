@@ -19,7 +19,7 @@ const root = import.meta.dirname;
 process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compiled");
 
 const tier = process.env.QUORATE_TIER;
-const suffix = tier === "slow" ? "slow.test.{ts,tsx}" : "test.{ts,tsx}";
+const suffix = tier === "slow" ? "{gate,slow}.test.{ts,tsx}" : "test.{ts,tsx}";
 const shards = process.env.QUORATE_SHARDS?.split(",").filter((name) => name !== "") ?? [];
 const hasOnlyFastShards = shards.length > 0 && shards.every((name) => name === "fast" || name === "gate-fast");
 const hasSlowTests = tier !== "fast" && tier !== "unit" && tier !== "wine" && !hasOnlyFastShards;
@@ -36,7 +36,7 @@ function listUnselectedFiles(): readonly string[] {
 
 const excluded = [
 	...listUnselectedFiles(),
-	...(hasSlowTests ? [] : ["**/*.slow.test.*"]),
+	...(hasSlowTests ? [] : ["**/*.{gate,slow}.test.*"]),
 	...(tier === "unit" ? ["test/!(architecture)/**"] : []),
 ];
 
@@ -59,14 +59,14 @@ const viteLoader = {
 /** Only Vite can load these. */
 const mocksElectron = "test/hosts/fuzz-hosts";
 const rendersViews = "test/browser/window/view-highlighting";
-const rendersTables = "test/simulator/pictures/{pictures,status}";
+const rendersTables = "test/simulator/pictures/{pictures,status,status-under-faults}";
 const rendersLessons = "test/teaching/lessons/pictures/step-pictures";
 const viteOnly = [mocksElectron, rendersViews, rendersTables, rendersLessons];
 /** Files that replace modules, or leave writes unsaved in the window's registry, get a process of their own. */
 const findMocking = (folder: string): string[] =>
 	globSync(`${folder}/**/*.test.{ts,tsx}`, { cwd: root })
 		.filter((path) => /\bvi\.mock\(/.test(readFileSync(join(root, path), "utf8")))
-		.map((path) => path.replaceAll("\\", "/").replace(/(\.slow)?\.test\.tsx?$/, ""));
+		.map((path) => path.replaceAll("\\", "/").replace(/(\.gate|\.slow)?\.test\.tsx?$/, ""));
 const isolated = [...["test", "src/main"].flatMap(findMocking), "test/browser/window/unsaved-work"];
 const webMocking = findMocking("src/renderer");
 
@@ -75,7 +75,7 @@ function project(
 	name: string,
 	{ include = [], exclude = [], ...options }: NonNullable<TestProjectInlineConfiguration["test"]>,
 ): TestProjectInlineConfiguration {
-	const withSuffix = (stem: string): string => `${stem}{,.slow}.${suffix}`;
+	const withSuffix = (stem: string): string => `${stem}{,.gate,.slow}.${suffix}`;
 	return {
 		extends: true,
 		test: { name, ...options, include: include.map(withSuffix), exclude: [...exclude.map(withSuffix), ...excluded] },
@@ -112,7 +112,7 @@ const longFiles = [
 function rankOf({ moduleId, project }: TestSpecification): number {
 	if (!isSlow(moduleId)) return 2;
 	if (project.name !== "node") return 0;
-	return longFiles.some((name) => moduleId.endsWith(`/${name}.slow.test.ts`)) ? 1 : 2;
+	return longFiles.some((name) => moduleId.includes(`/${name}.`)) ? 1 : 2;
 }
 
 class LongFirstSequencer extends BaseSequencer {

@@ -1,4 +1,4 @@
-/** Settings for the packages that test/desktop/package.slow.test.ts does not build. */
+/** Settings for the packages that test/desktop/package.gate.test.ts does not build. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
  * Files that a release wrote give the results that it gave. If a test here fails, change the product and not the
- * archives in test/fixtures/releases. Sessions are in sessions/backward-compatibility.test.ts.
+ * archives in test/fixtures/releases. Sessions are in sessions/backward-compatibility.gate.test.ts.
  */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -106,7 +106,7 @@ describe.each(["005b8fab", "aac4432bb", "aac4432bb-shell"])("the marks that rele
 	});
 });
 
-// Those of the other releases take longer: released-hand-ins.slow.test.ts.
+// Those of the other releases take longer: released-hand-ins.gate.test.ts.
 describe.each(["005b8fab", "92d67826", "ee29046e"])("the hand-ins of release %s", (release) => {
 	setUpFilesOf(release);
 

@@ -2,10 +2,9 @@
  * Divides the test files into shards of at most about ten minutes on two cores, and selects the files of a run.
  * `npm test` runs `fast`. `.ci/run` adds the gate's shards, so the remaining shards complete a full run.
  */
-import { gateFiles } from "./gate.ts";
 import { isSlow, type TestFile } from "./test-files.ts";
 
-const isInGate = (path: string): boolean => gateFiles.includes(path);
+const isInGate = (path: string): boolean => path.includes(".gate.test.");
 
 export const needsOtherProgram = ({ loads }: TestFile): boolean => loads.has("test/support/other-programs.ts");
 const dependsOnDepth = ({ loads }: TestFile): boolean => loads.has("test/support/depth.ts");

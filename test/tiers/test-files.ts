@@ -11,7 +11,7 @@ export interface TestFile {
 	readonly specifiers: readonly string[];
 }
 
-export const isSlow = (path: string): boolean => path.includes(".slow.test.");
+export const isSlow = (path: string): boolean => /\.(gate|slow)\.test\./.test(path);
 
 /** The tests and their helpers. The product's code imports neither. */
 export function readTestTree(): FileTree {

@@ -1,4 +1,4 @@
-/** Claims about every descriptor. test/simulator/kernel/inverses.test.ts tests the inverses in the kernel. */
+/** Claims about every descriptor. test/simulator/kernel/inverses.gate.test.ts tests the inverses in the kernel. */
 import { describe, expect, test } from "vitest";
 import { commandExamples, exampleNodes } from "../../../test/support/kernel/command-examples.ts";
 import { tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";

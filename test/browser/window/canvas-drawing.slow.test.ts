@@ -1,6 +1,6 @@
 /**
  * The topology, timeline and scrubber canvases follow the run and the user's actions. The shapes and labels of nodes
- * and links are tested in test/simulator/pictures/topology-symbols.test.ts.
+ * and links are tested in test/simulator/pictures/topology-symbols.gate.test.ts.
  */
 import { expect, test } from "vitest";
 import { nodeIcons } from "../../../src/drawing/node-icons.ts";

@@ -19,7 +19,7 @@ const catalogue = [...registry.values()];
 const services = catalogue.filter(({ name }) => isOfferedService(name) && name !== "misbehaving");
 /**
  * `db-client` sends nothing to a `replica` that is no server, and has a warning of its own for that. `web-server` calls
- * only on request; test/teaching/lab-editor/dependencies.test.ts has its warnings.
+ * only on request; test/teaching/lab-editor/dependencies.gate.test.ts has its warnings.
  */
 const hasTargets = ({ name, settings = [] }: ServiceDefinition): boolean =>
 	!["db-client", "web-server"].includes(name) && settings.some(namesNodes);

@@ -1,4 +1,4 @@
-/** Continues faults.test.ts with more seeds, and shows that these runs exercise every invariant and every fault. */
+/** Continues faults.gate.test.ts with more seeds, and shows that these runs exercise every invariant and every fault. */
 import { beforeAll, expect, test } from "vitest";
 import type { InvariantResult } from "../../../src/core/invariants.ts";
 import { registry } from "../../../src/os/registry.ts";
@@ -21,7 +21,7 @@ const seedCounts: { readonly [service: string]: number } = {
 	jobs: 1,
 	shell: 1,
 };
-/** faults.test.ts runs seed 1. */
+/** faults.gate.test.ts runs seed 1. */
 const firstSeed = 2;
 
 const seedsOf = ({ name }: ServiceUnderTest): readonly number[] =>

@@ -1,6 +1,6 @@
 /**
  * Cleanup of old checkpoints after crashes, and recovery from lost checkpoints. For jobs under random faults see
- * faults.test.ts.
+ * faults.gate.test.ts.
  */
 import { describe, expect, test } from "vitest";
 import type { Scenario } from "../../support/services/files-run.ts";

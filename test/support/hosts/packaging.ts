@@ -1,4 +1,4 @@
-/** Reads electron-builder.yml. test/desktop/package.slow.test.ts checks what the builder makes of it. */
+/** Reads electron-builder.yml. test/desktop/package.gate.test.ts checks what the builder makes of it. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";

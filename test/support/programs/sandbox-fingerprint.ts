@@ -30,7 +30,7 @@ type Version = SandboxVersion | "python";
 
 /**
  * Builds of the interpreter that count like an earlier one, whose fingerprints they therefore keep. List a build only if
- * test/programs/sandbox/python-fuel.test.ts passes with it, unchanged.
+ * test/programs/sandbox/python-fuel.gate.test.ts passes with it, unchanged.
  */
 const equivalentInterpreters: { readonly [hash: string]: string } = {
 	// With time slices for processes, and that of 0.8.0.

@@ -1,7 +1,7 @@
 /**
  * Script that writes the sample session of a new format version: a main branch, a second branch, commands and a note.
  * Run once per format, with the output path as argument. The expected contents are in
- * test/hosts/sessions/session-formats.test.ts.
+ * test/hosts/sessions/session-formats.gate.test.ts.
  */
 
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";

@@ -17,7 +17,7 @@ const manualCases = (word: string): readonly OwnCase[] => [
 	[`${word} grpe`, "grpe: command not found; did you mean grep?"],
 ];
 
-/** test/simulator/services/one-computer-python.slow.test.ts runs programs. */
+/** test/simulator/services/one-computer-python.gate.test.ts runs programs. */
 const pythonCases = (word: string): readonly OwnCase[] => [
 	[`${word} --version`, "Python 3.14"],
 	[`${word} gone.py`, `${word}: gone.py: No such file or directory`],

@@ -1,4 +1,4 @@
-/** Continues lesson-page.test.ts with the cases that start several runs. */
+/** Continues lesson-page.gate.test.ts with the cases that start several runs. */
 import { readFileSync } from "node:fs";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { openSession } from "../../../src/main/session-store/reader.ts";

@@ -9,7 +9,7 @@ import { attemptTask } from "./task-driver.ts";
 
 /** Each wait advances the run by at least a tenth of the lab's duration, so eleven waits go past its end. */
 const waitsPastLabEnd = waits(11);
-/** tasks.test.ts has attempts that go past the end, for every tier. */
+/** tasks.gate.test.ts has attempts that go past the end, for every tier. */
 const lateStart = isDeep ? waitsPastLabEnd : waits(1);
 
 export function describeTasks(lesson: string): void {

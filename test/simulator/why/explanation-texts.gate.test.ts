@@ -1,6 +1,6 @@
 /**
  * The whole text of `quorate why` for some incidents, so that a reviewer sees what a change does to it. To rewrite the
- * files: `npx vitest run test/simulator/why/explanation-texts.slow.test.ts --update`.
+ * files: `npx vitest run test/simulator/why/explanation-texts.gate.test.ts --update`.
  */
 import { expect, test } from "vitest";
 import { printExplanation } from "../../../src/main/cli/sessions/explanation-output.ts";

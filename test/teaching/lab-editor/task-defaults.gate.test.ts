@@ -27,7 +27,7 @@ const clearedFaults: Readonly<Record<string, string>> = {
 	"shopping-cart": "scenario 1",
 };
 
-/** derive-task.test.ts lists the labs that give no task. */
+/** derive-task.gate.test.ts lists the labs that give no task. */
 function prepare(id: string): PreparedTask | null {
 	const edits = id in clearedFaults ? { [`fault ${clearedFaults[id]}`]: false } : {};
 	try {

@@ -1,4 +1,4 @@
-/** The rules for owned sessions and archives, one at a time. two-learners.slow.test.ts combines them at random. */
+/** The rules for owned sessions and archives, one at a time. two-learners.gate.test.ts combines them at random. */
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

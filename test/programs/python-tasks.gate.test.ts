@@ -1,4 +1,4 @@
-/** Where the sandbox is stricter than CPython about tasks. python-asyncio.test.ts has what they agree on. */
+/** Where the sandbox is stricter than CPython about tasks. python-asyncio.gate.test.ts has what they agree on. */
 import { describe, expect, test } from "vitest";
 import { PythonBodies, runPython } from "./python-run.ts";
 

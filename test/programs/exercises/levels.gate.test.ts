@@ -1,5 +1,5 @@
 /**
- * Which levels of the built-in exercises a program earns. wrong-programs.slow.test.ts shows that every wrong program
+ * Which levels of the built-in exercises a program earns. wrong-programs.gate.test.ts shows that every wrong program
  * here fails the full test, which is the last level.
  */
 
