@@ -1,5 +1,4 @@
-/** OTLP exports, checked with OpenTelemetry's generated protobuf types. */
-import otlp from "@opentelemetry/otlp-transformer/build/src/generated/root.js";
+/** OTLP exports, checked with OpenTelemetry's own serialiser. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
 import {
@@ -10,6 +9,7 @@ import {
 	withSession,
 } from "../../support/exports/export-helpers.ts";
 import { MemorySource } from "../../support/exports/memory-source.ts";
+import { otlpRoundTrip } from "../../support/exports/otlp-round-trip.ts";
 import { logEvent, syntheticPlan } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -38,21 +38,6 @@ interface Traces {
 	}[];
 }
 
-/** The part of the protobuf type that is used here; the package types it as `any`. */
-interface MessageType {
-	fromObject(value: object): object;
-	encode(message: object): { finish(): Uint8Array };
-	decode(bytes: Uint8Array): object;
-	toObject(message: object, options: object): object;
-	verify(value: object): string | null;
-}
-
-const requestType: MessageType = (
-	otlp as unknown as {
-		opentelemetry: { proto: { collector: { trace: { v1: { ExportTraceServiceRequest: MessageType } } } } };
-	}
-).opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
-
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 let traces: Traces = { resourceSpans: [] };
@@ -72,32 +57,7 @@ beforeAll(async () => {
 	});
 });
 
-type IdConverter = (text: string) => string;
-const hexToBase64: IdConverter = (hex) => Buffer.from(hex, "hex").toString("base64");
-const base64ToHex: IdConverter = (base64) => Buffer.from(base64, "base64").toString("hex");
-const idProperties = new Set(["traceId", "spanId", "parentSpanId"]);
-
-/** Converts all ids. OTLP JSON encodes them in hex, while protobuf JSON uses base64 for all bytes. */
-function convertIds(value: unknown, convert: IdConverter): unknown {
-	if (Array.isArray(value)) return value.map((item) => convertIds(item, convert));
-	if (typeof value !== "object" || value === null) return value;
-	return Object.fromEntries(
-		Object.entries(value).map(([key, item]) => [
-			key,
-			idProperties.has(key) && typeof item === "string" ? convert(item) : convertIds(item, convert),
-		]),
-	);
-}
-
-/** Encodes and decodes with OpenTelemetry's types, which drops unknown fields and normalises values. */
-function protobufRoundTrip(document: object): unknown {
-	const message = requestType.fromObject(convertIds(document, hexToBase64) as object);
-	expect(requestType.verify(message)).toBeNull();
-	const decoded = requestType.decode(requestType.encode(message).finish());
-	return convertIds(requestType.toObject(decoded, { longs: String, bytes: String, json: true }), base64ToHex);
-}
-
-/** Protobuf does not encode empty lists. */
+/** An empty list means the same as none. */
 const withoutEmptyLists = (document: object): unknown =>
 	JSON.parse(
 		JSON.stringify(document, (_, value: unknown) => (Array.isArray(value) && value.length === 0 ? undefined : value)),
@@ -372,24 +332,25 @@ const smallDocument = {
 };
 
 describe("OpenTelemetry spans", () => {
-	test("are unchanged by a protobuf round trip", () => {
-		expect(protobufRoundTrip(traces)).toStrictEqual(traces);
+	test("are unchanged by a round trip through OpenTelemetry's serialiser", () => {
+		expect(otlpRoundTrip(traces)).toStrictEqual(withoutEmptyLists(traces));
 		expect(allSpans(traces).length).toBeGreaterThan(300);
 	});
 
 	test("survive the round trip with attributes of every type", async () => {
 		const document = JSON.parse(await exportText(smallRun(), "otlp")) as object;
-		expect(protobufRoundTrip(document)).toStrictEqual(withoutEmptyLists(document));
+		expect(otlpRoundTrip(document)).toStrictEqual(withoutEmptyLists(document));
 	});
 
 	test("fail the round trip with an unknown field or a non-canonical number", () => {
-		const span = { traceId: requestTrace, spanId: clientSpan, startTimeUnixNano: "5" };
+		const times = { startTimeUnixNano: "5", endTimeUnixNano: "6" };
+		const span = { traceId: requestTrace, spanId: clientSpan, name: "a", kind: 1, ...times, status: { code: 0 } };
 		const document = (changed: object): object => ({
-			resourceSpans: [{ scopeSpans: [{ spans: [{ ...span, ...changed }] }] }],
+			resourceSpans: [{ resource: expectedResource("a"), scopeSpans: [{ scope, spans: [{ ...span, ...changed }] }] }],
 		});
-		expect(protobufRoundTrip(document({}))).toStrictEqual(document({}));
-		expect(protobufRoundTrip(document({ colour: "red" }))).not.toStrictEqual(document({ colour: "red" }));
-		expect(protobufRoundTrip(document({ startTimeUnixNano: 5 }))).not.toStrictEqual(document({ startTimeUnixNano: 5 }));
+		expect(otlpRoundTrip(document({}))).toStrictEqual(document({}));
+		expect(otlpRoundTrip(document({ colour: "red" }))).not.toStrictEqual(document({ colour: "red" }));
+		expect(otlpRoundTrip(document({ startTimeUnixNano: 5 }))).not.toStrictEqual(document({ startTimeUnixNano: 5 }));
 	});
 
 	test("of a small run match the expected document", async () => {

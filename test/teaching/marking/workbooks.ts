@@ -41,6 +41,7 @@ export const awkwardTexts: readonly string[] = [
 	" <b>&amp; ",
 	"bell\u0007\tand\nbreak",
 	"_x0041_",
+	"_x005F_x0041 _x005F_",
 	"constructor",
 	"__proto__",
 	"Zoë 李 😀",

@@ -1,6 +1,6 @@
 /** Reads and writes Excel workbooks (.xlsx). A file to read is untrusted, so its size is limited. */
 import { buffer } from "node:stream/consumers";
-import { zipSync } from "fflate/browser";
+import { strFromU8, strToU8, unzipSync, zipSync } from "fflate/browser";
 import readXlsxFile from "read-excel-file/universal";
 import yauzl from "yauzl";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -114,17 +114,24 @@ const escapeCharacter = (character: string): string =>
  */
 function toCellText(text: string): string {
 	const fitting = text.length <= cellCharsMax ? text : `${text.slice(0, cellCharsMax - 1)}…`;
-	const escaped = fitting
+	return fitting
 		.toWellFormed()
 		.replaceAll("\ufffd", "?")
 		.replaceAll(/[^\P{Cc}\t\n]|_(?=x[\da-f]{4})/giu, escapeCharacter);
-	// The library looks texts up in a plain object, where `constructor` exists already. It drops the suffix afterwards.
-	return escaped in Object.prototype ? `${escaped}\0` : escaped;
+}
+
+const textsPart = "xl/sharedStrings.xml";
+
+/** The library escapes the escapes of `toCellText` again, and has no option against it. */
+function unescapeOnce(workbook: Uint8Array): Uint8Array {
+	const parts = unzipSync(workbook);
+	const texts = strFromU8(parts[textsPart] as Uint8Array).replaceAll("_x005F_x", "_x");
+	return zipSync({ ...parts, [textsPart]: strToU8(texts) });
 }
 
 /** One sheet, whose first row has the headings. Text has the format "Text", so it also stays text when it is edited. */
 export async function formatWorkbook(table: TypedTable, sheet: string): Promise<Uint8Array> {
-	const { default: writeXlsxFile } = await import("write-excel-file/node");
+	const { default: writeXlsxFile } = await import("write-excel-file/universal-single-thread");
 	const rows = table.map((row, index) =>
 		row.map((cell) => {
 			if (typeof cell === "number") return cell;
@@ -136,5 +143,6 @@ export async function formatWorkbook(table: TypedTable, sheet: string): Promise<
 		const longest = table.reduce((chars, row) => Math.max(chars, String(row[column]).length), 0);
 		return { width: Math.min(columnChars.max, Math.max(columnChars.min, longest + 2)) };
 	});
-	return writeXlsxFile(rows, { sheet, columns, stickyRowsCount: 1 }).toBuffer();
+	const workbook = await writeXlsxFile(rows, { sheet, columns, stickyRowsCount: 1 }).toArrayBuffer();
+	return unescapeOnce(new Uint8Array(workbook));
 }
