@@ -2,6 +2,7 @@
  * Three-way merge of a Markdown text, like diff3. It works on paragraphs, because merging the lines of a list that both
  * sides have reordered could duplicate an item. Pure.
  */
+import { diffArrays } from "diff";
 import { otherSide, type Side, type Sides, sides } from "../../assignment/replaced-values.ts";
 
 /** Replaces the base's paragraphs from `start` up to, but not including, `end`. */
@@ -11,30 +12,21 @@ interface Edit {
 	readonly paragraphs: readonly string[];
 }
 
-/** Bounds the table of the longest common subsequence. A larger change counts as one edit. */
-const cellsMax = 4_000_000;
+/** Bounds the time of a comparison. A change of more paragraphs counts as one edit. */
+const maxEditLength = 2_000;
 
 function listEdits(base: readonly string[], edited: readonly string[]): readonly Edit[] {
-	const width = edited.length + 1;
-	if ((base.length + 1) * width > cellsMax) return [{ start: 0, end: base.length, paragraphs: edited }];
-	const lengths = new Uint16Array((base.length + 1) * width);
-	const commonFrom = (from: number, to: number): number => lengths[from * width + to] ?? 0;
-	for (let from = base.length - 1; from >= 0; from--)
-		for (let to = edited.length - 1; to >= 0; to--)
-			lengths[from * width + to] =
-				base[from] === edited[to]
-					? commonFrom(from + 1, to + 1) + 1
-					: Math.max(commonFrom(from + 1, to), commonFrom(from, to + 1));
+	const changes = diffArrays([...base], [...edited], { maxEditLength });
+	if (changes === undefined) return [{ start: 0, end: base.length, paragraphs: edited }];
 	const edits: Edit[] = [];
-	for (let from = 0, to = 0; from < base.length || to < edited.length; from++, to++) {
-		const [start, first] = [from, to];
-		while (base[from] !== edited[to]) {
-			const deletes =
-				to === edited.length || (from < base.length && commonFrom(from + 1, to) >= commonFrom(from, to + 1));
-			if (deletes) from++;
-			else to++;
-		}
-		if (from > start || to > first) edits.push({ start, end: from, paragraphs: edited.slice(first, to) });
+	let end = 0;
+	for (const { added, removed, value } of changes) {
+		const start = end;
+		if (!added) end += value.length;
+		if (!added && !removed) continue;
+		const adjacent = edits.at(-1)?.end === start ? edits.pop() : undefined;
+		const paragraphs = [...(adjacent?.paragraphs ?? []), ...(added ? value : [])];
+		edits.push({ start: adjacent?.start ?? start, end, paragraphs });
 	}
 	return edits;
 }
