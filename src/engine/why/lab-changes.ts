@@ -166,12 +166,12 @@ function* revertingChanges(services: ServiceTables, plan: Plan, labText: string)
 	yield { setting: `without ${undone}`, condition: `Without ${undone}`, plan: unchanged, kind: "combined", options };
 }
 
-/** The settings of the card's fix, and of each variant that is meant to fix a check, as in a real outage. */
+/** The settings of the card's fixes, and of each variant that is meant to fix a check, as in a real outage. */
 function* fixingChanges(services: ServiceTables, plan: Plan, labText: string): Generator<LabChange> {
 	if (plan.variant !== "") return;
 	const overrides = recoverOverrides(services, plan, labText);
-	const { parameters: declared, variants, cardFix } = describeLab(labText);
-	if (cardFix !== undefined && plan.freePlay !== undefined) {
+	const { parameters: declared, variants, cardFixes = [] } = describeLab(labText);
+	for (const cardFix of plan.freePlay === undefined ? [] : cardFixes) {
 		const options = { variant: "", parameters: { ...overrides.parameters, ...cardFix } };
 		const goal = compileLabText(services, labText, { ...overrides, ...options });
 		const change = settingChange(plan, editsTowards(services, { plan, goal }));

@@ -98,7 +98,7 @@ export interface Remedy {
 	readonly price: Price;
 	/** Set if the outage still begins, but is over at this time. */
 	readonly recoveredUs?: number;
-	/** It is the `fix` of the lab's card, or a variant that `fixes` a check. */
+	/** It is among the `fixes` of the lab's card, or a variant that `fixes` a check. */
 	readonly isOwnFix: boolean;
 	/** It has also held in a longer run and with other seeds. */
 	readonly isConfirmed: boolean;

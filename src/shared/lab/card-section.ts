@@ -16,14 +16,18 @@ export function readCardValues(
 	source: LabSource,
 	{ card }: LabSections,
 	{ parameters }: LabHead,
-	key: "parameters" | "fix" = "parameters",
+	fixIndex?: number,
 ): CardValues {
-	const given = card[key] ?? {};
+	const given = (fixIndex === undefined ? card.parameters : card.fixes?.[fixIndex]) ?? {};
+	const path = fixIndex === undefined ? ["card", "parameters"] : ["card", "fixes", fixIndex];
 	const names = Object.keys(given).map(normaliseDashes);
-	const values = resolveVariantValues(source, parameters.entries, given, ["card", key]);
+	const values = resolveVariantValues(source, parameters.entries, given, path);
 	const chosen = [...values].filter(([name]) => findIgnoringCase(name, names) !== undefined);
 	return Object.fromEntries(chosen.map(([name, value]) => [name, String(value)]));
 }
+
+export const readCardFixes = (source: LabSource, sections: LabSections, head: LabHead): readonly CardValues[] =>
+	(sections.card.fixes ?? []).map((_, index) => readCardValues(source, sections, head, index));
 
 /** A session does not record how it was started, so free play with the card's values counts as the card's. */
 export const hasCardValues = (values: ReadonlyMap<string, unknown>, cardValues: CardValues): boolean =>

@@ -31,7 +31,7 @@ export interface LabDescription {
 	/** The parameters with which its card starts free play, if there are any. */
 	readonly cardValues?: CardValues;
 	/** The parameters that its card suggests as a fix. */
-	readonly cardFix?: CardValues;
+	readonly cardFixes?: readonly CardValues[];
 	/** Those of its card. */
 	readonly keywords?: readonly string[];
 	/** Absent if the lab has no `search` section. */
