@@ -142,8 +142,8 @@ card:
         - [ask laptop "*&", ask laptop "*primes*"]
         - crash any 1 of role:worker
     - text: >-
-        Write a text. Then choose Crash, click the name of a rack, and type cat notes.txt. It still works, because the
-        other racks have copies.
+        Write a text. Then type cat notes.txt while one rack is down (choose Crash, and click its name). It still works,
+        because the other racks have copies.
       steps:
         - [crash @rack-a, crash @rack-b, crash @rack-c]
         - ask laptop "cat *notes.txt*"
