@@ -122,6 +122,25 @@ test("the text stays if the cluster cannot save it, or the laptop crashes", asyn
 	await terminal.answer(/^tea$/).waitFor();
 });
 
+test("an editor that is left while it offers a completion does not disturb the next one", async () => {
+	await openComputer();
+	await terminal.enter("edit a.py");
+	await driver.page.locator(".cm-focused").waitFor();
+	await driver.keyboard.type("pri");
+	await driver.page.locator(".cm-tooltip-autocomplete").waitFor();
+	// CodeMirror closes the list 10 ms after the focus has left.
+	await driver.page.getByRole("tab", { name: "a.py" }).evaluate(async (own) => {
+		for (const tab of [own.ownerDocument.querySelector<HTMLElement>("[role=tab]"), own]) {
+			tab?.focus();
+			tab?.click();
+			await Promise.resolve();
+		}
+	});
+	await driver.page.locator(".cm-content").click();
+	await driver.keyboard.type("nt");
+	await expectCode("print");
+});
+
 test("a student breaks the example, and mends it from the traceback", async () => {
 	await openComputer();
 	await driver.button("Example: a pool").click();
@@ -141,6 +160,7 @@ test("a student breaks the example, and mends it from the traceback", async () =
 	await driver.page.getByRole("tab", { name: "Cluster", selected: true }).waitFor();
 	await terminal.root.getByRole("button", { name: 'File "/primes.py", line 8' }).first().click();
 	await save();
+	await terminal.message("are not saved").waitFor({ state: "hidden" });
 	await terminal.enter("python primes.py");
 	await terminal.answer("303 primes below 2000").waitFor();
 	expect(await driver.axe(undefined, { within: ".tab-row" })).toEqual([]);

@@ -93,18 +93,12 @@ export function mountCode(
 	document: EditorDocument,
 	{ path, extensions }: { readonly path: string; readonly extensions: Extension },
 ): MountedDocument {
-	const { view, unmount } = mountDocument(host, document, [codeExtensions(path, document.text), extensions]);
+	const mounted = mountDocument(host, document, [codeExtensions(path, document.text), extensions]);
+	const { view } = mounted;
 	view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { y: "center" }) });
-	let isMounted = true;
 	if (isPythonPath(path))
 		void import("./python-editing.ts").then(({ pythonEditing }) => {
-			if (isMounted) view.dispatch({ effects: lazyLanguage.reconfigure(pythonEditing) });
+			view.dispatch({ effects: lazyLanguage.reconfigure(pythonEditing) });
 		});
-	return {
-		view,
-		unmount() {
-			isMounted = false;
-			unmount();
-		},
-	};
+	return mounted;
 }

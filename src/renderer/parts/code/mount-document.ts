@@ -33,11 +33,13 @@ const replaceSelection = EditorView.domEventHandlers({
 export function mountDocument(host: HTMLElement, document: EditorDocument, extensions: Extension): MountedDocument {
 	const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
 	document.configureView([extensions, replaceSelection]);
+	let isMounted = true;
 	const view = new EditorView({
 		state: document.state,
 		parent: root,
 		root,
-		dispatchTransactions: (all) => all.forEach(document.dispatch),
+		// CodeMirror's timers outlast a view, and their transactions would return the document to an old state.
+		dispatchTransactions: (all) => void (isMounted && all.forEach(document.dispatch)),
 	});
 	const unsubscribe = document.subscribe((transaction) => view.update([transaction]));
 	// A long message below the text makes the view shorter, which would hide the line that is being typed.
@@ -48,6 +50,7 @@ export function mountDocument(host: HTMLElement, document: EditorDocument, exten
 	return {
 		view,
 		unmount() {
+			isMounted = false;
 			resizes.disconnect();
 			unsubscribe();
 			view.destroy();

@@ -28,6 +28,8 @@ export async function saveFile(run: RunController, file: OpenFile, replaced?: st
 	const line = replaceLine(file.path, replaced ?? (pending ?? base).version);
 	const save: PendingSave = { text, version, line, afterUs: null };
 	file.store.set({ pending: save, notice: null });
+	// The terminal may say that this file is not saved.
+	run.terminal.input.set({ problem: "" });
 	const attached = await attachContent(run, { name: file.path, content });
 	const afterUs = shownUs(run.state);
 	const reason =
