@@ -59,6 +59,17 @@ test("a task that ended just before its machine crashed does not stand still", (
 	expect(sentencesOf(26, [...faults, [17, "crash @rack-b"]]).at(-1)).toContain("Its 8 tasks continue");
 });
 
+test("tasks that were taken over no longer continue once their program has failed", () => {
+	const main = "m.Pool(20).map_async(time.sleep, [60] * 20, 1); time.sleep(20); 1 / 0";
+	const lines = [
+		"echo 'import time, multiprocessing as m' > a.py",
+		`echo 'if __name__ == "__main__": ${main}' >> a.py`,
+	];
+	const sentences = sentencesOf(35, [[3, askLine(lines.join("; "))], typed(6, "python a.py"), [12, "crash c1"]]);
+	expect(sentences.join("\n")).toMatch(/tasks? continues? on/);
+	expect(sentences.at(-1)).not.toContain("continue");
+});
+
 test("a process continues on another machine", () => {
 	expect(sentencesOf(14, [typed(3, "primes 1000000 &"), [6, "crash a1"]]).slice(-2)).toEqual([
 		"Status: a1 is down. Its process stands still, and the user has seen no error.",

@@ -10,7 +10,7 @@ import { isRunning } from "../../common/work.ts";
 import { copyHeld, copyMoving } from "../../files/fact-names.ts";
 import { lineTyped } from "../fact-names.ts";
 import { watchFullDisks } from "./full-disks.ts";
-import { isFinished, Processes, type TaskChange } from "./processes.ts";
+import { isFinished, Processes, type TaskChange, type TaskRecord } from "./processes.ts";
 import {
 	describeBacklog,
 	describeBackups,
@@ -96,14 +96,14 @@ export class ExperienceNarration {
 		this.#publish();
 	}
 
-	#onLine({ state, pid, printed, tookUs = 0 }: FactValue<typeof lineTyped>, { atUs }: Source): void {
+	#onLine({ state, printed, tookUs = 0 }: FactValue<typeof lineTyped>, { atUs }: Source): void {
 		if (state === undefined || printed !== undefined) return;
 		this.#hasBegun = true;
 		if (state === "ioError") this.#errorCount++;
 		if (state === "ioError" || state === "done") this.#hasSucceededSinceError = state === "done";
-		const isAborted = state === "ioError" || state === "interrupted";
-		if (isAborted) this.#aborted = { fromUs: Math.max(0, atUs - Math.round(tookUs)), endUs: atUs };
-		this.#forget(({ task, isDone }) => (isDone ? state === "running" : isAborted && task.task?.pid === pid));
+		if (state === "ioError" || state === "interrupted")
+			this.#aborted = { fromUs: Math.max(0, atUs - Math.round(tookUs)), endUs: atUs };
+		this.#forget(({ task, isDone }) => (isDone ? state === "running" : !this.#isAlive(task)));
 		this.#publish();
 	}
 
@@ -113,8 +113,7 @@ export class ExperienceNarration {
 			this.#laptops.some((observer) => run.faults.silencing(run.nodeOf(name), { observer }) === null);
 		for (const [id, { from }] of this.#takeovers) if (isBack(from)) this.#takeovers.delete(id);
 		for (const machine of this.#replaced) if (isBack(machine)) this.#replaced.delete(machine);
-		const { running } = this.#processes;
-		this.#forget(({ task, isDone }) => isDone || !running.some(({ tasks }) => tasks.has(task.id)));
+		this.#forget(({ task, isDone }) => isDone || !this.#isAlive(task));
 		this.#newCopies.clear();
 		this.#countCores();
 		this.#publish();
@@ -152,6 +151,10 @@ export class ExperienceNarration {
 		const machines = computerOf(run.plan)?.machines ?? [];
 		const isUsable = (node: number): boolean => isRunning(run, node) && !this.#offSpares.has(node);
 		this.#coreCount = machines.reduce((sum, { node, cores }) => sum + (isUsable(node) ? cores : 0), 0);
+	}
+
+	#isAlive({ id }: TaskRecord): boolean {
+		return this.#processes.running.some(({ tasks }) => tasks.has(id));
 	}
 
 	#isStopped(machine: string): boolean {
