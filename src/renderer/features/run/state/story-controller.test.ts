@@ -71,6 +71,13 @@ test.each([
 	},
 );
 
+test("the failure is named in its panel before its story has been read", async () => {
+	const { run } = setUp();
+	const shown = run.story.show(outage);
+	expect([run.state.side, run.story.store.get()]).toMatchObject(["why", { asked: outage, open: null }]);
+	await shown;
+});
+
 test("a saved session returns to the time that the user had chosen", async () => {
 	const { run } = setUp({ kind: "recording", mode: "ended" });
 	run.seek(80);

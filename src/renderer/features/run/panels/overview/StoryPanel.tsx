@@ -8,7 +8,7 @@ import { useRun } from "../../../../parts/context.ts";
 import { isFocusLost } from "../../../../parts/focus.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import type { Failure, OpenStory, UntoldStory } from "../../state/story-controller.ts";
+import type { Failure, OpenStory } from "../../state/story-controller.ts";
 import { isToldBy, type ToldStory } from "../../state/story-failure.ts";
 import { Sentence } from "./Sentence.tsx";
 import "./story.css";
@@ -29,14 +29,20 @@ function Heading({ text }: { readonly text: string }): ReactElement {
 const isSameFailure = (a: StorySubject, b: StorySubject): boolean =>
 	a.kind === "outage" ? b.kind === "outage" : JSON.stringify(a) === JSON.stringify(b);
 
-/** Names the failure whose story the experiments have not confirmed. */
-export function UntoldFailure({ untold: { subject, isWithheld } }: { readonly untold: UntoldStory }): ReactElement {
+/** Names a failure whose story is not shown. */
+export function UntoldFailure({
+	subject,
+	note,
+}: {
+	readonly subject: StorySubject;
+	readonly note: string;
+}): ReactElement {
 	const failures = useStore(useRun().story.store, (state) => state.failures);
 	const label = failures.find((failure) => isSameFailure(failure.subject, subject))?.label ?? labels.failure;
 	return (
 		<section className="untold-failure" aria-label={label}>
 			<Heading key={JSON.stringify(subject)} text={label} />
-			<p className="soft">{isWithheld ? labels.withheld : labels.awaited}</p>
+			<p className="soft">{note}</p>
 		</section>
 	);
 }

@@ -2,12 +2,15 @@
 import { type ReactElement, useEffect } from "react";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
+import { strings } from "../../../../strings.ts";
 import { CauseSearch, Faults, useFold } from "./Faults.tsx";
 import { OtherFailures, StoryPanel, UntoldFailure } from "./StoryPanel.tsx";
 import { useFaultSections } from "./use-fault-sections.ts";
 
+const labels = strings.overview.story;
+
 export function Why(): ReactElement {
-	const { open, untold } = useStore(useRun().story.store, (state) => state);
+	const { open, untold, asked } = useStore(useRun().story.store, (state) => state);
 	const sections = useFaultSections(open ?? untold, { hasStory: open !== null });
 	// It outlasts a story, which a visit to a step ends.
 	const fold = useFold();
@@ -25,12 +28,13 @@ export function Why(): ReactElement {
 			)}
 			{untold !== null && (
 				<>
-					<UntoldFailure untold={untold} />
+					<UntoldFailure subject={untold.subject} note={untold.isWithheld ? labels.withheld : labels.awaited} />
 					<Faults sections={sections} fold={fold}>
 						<OtherFailures open={untold} />
 					</Faults>
 				</>
 			)}
+			{open === null && untold === null && asked !== null && <UntoldFailure subject={asked} note={labels.reading} />}
 			{open === null && untold === null && sections.length > 0 && <Faults sections={sections} fold={fold} />}
 			<CauseSearch />
 		</div>
