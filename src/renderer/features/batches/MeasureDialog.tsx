@@ -53,10 +53,9 @@ function Questions({ offer, line }: { readonly offer: Offer; readonly line: stri
 	const run = useRun();
 	const { measurements } = app.batches;
 	const { session } = run.state.run;
+	const { labId } = run.plan;
 	const { questions, lines } = offer;
-	const [draft, setDraft] = useState(() =>
-		withLine(measurements.drafts.get(session) ?? { kind: null, forms: {} }, offer, line),
-	);
+	const [draft, setDraft] = useState(() => withLine(measurements.draftOf({ session, labId }), offer, line));
 	const chosen = (questions.find(({ question }) => question.kind === draft.kind) ?? questions[0]) as OfferedQuestion;
 	const { kind } = chosen.question;
 	const form = draft.forms[kind] ?? initialMeasureForm(chosen, lines);
@@ -76,7 +75,7 @@ function Questions({ offer, line }: { readonly offer: Offer; readonly line: stri
 	};
 	const { counts, value } = form;
 	const start = (): void => measurements.start({ runId: run.id, offer: chosen, form });
-	useEffect(() => void measurements.drafts.set(session, draft), [measurements, session, draft]);
+	useEffect(() => measurements.keepDraft({ session, labId }, draft), [measurements, session, labId, draft]);
 	useEffect(() => {
 		const asked = { runId: run.id, offer: chosen, form: { counts, value } };
 		const timer = setTimeout(() => measurements.start(asked), pauseMs.current);

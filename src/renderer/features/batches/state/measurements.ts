@@ -23,6 +23,11 @@ export interface MeasureDraft {
 	readonly forms: { readonly [kind in QuestionKind]?: MeasureForm };
 }
 
+interface DraftPlace {
+	readonly session: string;
+	readonly labId: string;
+}
+
 interface Asked {
 	readonly runId: string;
 	readonly offer: OfferedQuestion;
@@ -31,8 +36,8 @@ interface Asked {
 
 export class Measurements {
 	readonly store = new Store<MeasureState>({ shown: null, problem: "" });
-	/** By session. */
-	readonly drafts = new Map<string, MeasureDraft>();
+	readonly #draftsBySession = new Map<string, MeasureDraft>();
+	readonly #draftsByLab = new Map<string, MeasureDraft>();
 	readonly #app: AppHost;
 	readonly #starts = new LatestRequest<Asked>({
 		run: (asked, signal) => {
@@ -57,6 +62,18 @@ export class Measurements {
 		const origin = this.#origins.get(session);
 		if (origin !== undefined) await this.#app.openSession(origin.session, origin.branch);
 		this.#app.openDialog({ kind: "measure", line });
+	}
+
+	/** Each Measure in the editor starts a new session, which continues the lab's latest draft. */
+	draftOf({ session, labId }: DraftPlace): MeasureDraft {
+		return this.#draftsBySession.get(session) ?? this.#draftsByLab.get(labId) ?? { kind: null, forms: {} };
+	}
+
+	keepDraft({ session, labId }: DraftPlace, draft: MeasureDraft): void {
+		this.#draftsBySession.set(session, draft);
+		// Its line needs the files of its session.
+		const { machines: _, ...forms } = draft.forms;
+		this.#draftsByLab.set(labId, { ...draft, forms });
 	}
 
 	rememberOrigin(point: RunView, origin: RunView): void {
