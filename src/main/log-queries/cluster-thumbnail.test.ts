@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import { flowCanvases, layOutRun } from "../../../test/support/drawing/flow-picture.ts";
 import { labSummary } from "../../contract/library-views.ts";
+import { findUnusedNodes } from "../../drawing/topology/unused-nodes.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
+import { sparesOf } from "../../shared/plan/spares.ts";
 import { foldersWith } from "../catalog/catalog-folders.ts";
 import { FileSummaries } from "../catalog/file-summaries.ts";
 import { labFile, labsFolder, readLab } from "../catalog/lab-catalog.ts";
@@ -11,7 +13,9 @@ import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 test.each(foldersWith(labsFolder(), labFile))("the thumbnail of %s has each node where its run draws it", (id) => {
 	const { plan } = compile(readLab(id), registry, {});
 	const thumbnail = labSummary.shape.cluster.parse(buildClusterThumbnail(plan));
-	const drawn = layOutRun(plan, flowCanvases["1024x768"]);
+	// A thumbnail has no tile for adding the spares.
+	const hidden = new Set([...findUnusedNodes(plan), ...sparesOf(plan)]);
+	const drawn = layOutRun(plan, flowCanvases["1024x768"], { hidden });
 	const expected = drawn.vertices
 		.slice(0, plan.nodes.length)
 		.flatMap((vertex) =>

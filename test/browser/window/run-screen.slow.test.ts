@@ -31,7 +31,7 @@ async function boxOf(selector: string): Promise<{ x: number; y: number; width: n
 }
 
 // One test, because a reload for each lab would double the time.
-test("a lab opens with 60% of the window for the cluster and its terminal, and at most 26 controls", async () => {
+test("a lab opens with 60% of the window for the cluster and its terminal, and at most 27 controls", async () => {
 	for (const lab of labs) {
 		await openRun({ lab, freePlay: true });
 		await driver.button("Play").waitFor();
@@ -42,7 +42,7 @@ test("a lab opens with 60% of the window for the cluster and its terminal, and a
 			const area = boxes.reduce((sum, box) => sum + (box === null ? 0 : box.width * box.height), 0);
 			expect(area / (size.width * size.height), lab).toBeGreaterThanOrEqual(0.6);
 			const controls = await driver.page.locator(controlSelector).allInnerTexts();
-			expect(controls.length, `${lab}: ${controls.join(", ")}`).toBeLessThanOrEqual(26);
+			expect(controls.length, `${lab}: ${controls.join(", ")}`).toBeLessThanOrEqual(27);
 			expect(await findClipped(driver.page), lab).toEqual([]);
 		}
 		await driver.endRun();

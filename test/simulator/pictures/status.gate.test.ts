@@ -394,13 +394,15 @@ test("until the causes are known, all faults are “Broken now”, with only wha
 	]);
 });
 
-test("a link is in the card of the last fault before it, and a later one is not shown", () => {
-	const steps = [1.5, 2.2, 9].map((seconds) => ({ ...stepAt(seconds, `step at ${seconds}`), fault: crashes }));
+test("the steps follow the cards of the faults, and a later one is not shown", () => {
+	const steps = [1.5, 2.2, 9].map((seconds) => stepAt(seconds, `step at ${seconds}`));
 	expect(sectionsOf(leaderless, answer({ causes: [[crash, crashes]], notNeeded: [cut], steps }))).toEqual([
 		[
 			"Both faults were needed for the outage",
-			["user: server-4 and server-5 crashed", "restart server-4,restart server-5", "step at 1.5"],
-			["user: server-3 crashed", "restart server-3", "server-3 was the leader", "step at 2.2"],
+			["user: server-4 and server-5 crashed", "restart server-4,restart server-5"],
+			["user: server-3 crashed", "restart server-3", "server-3 was the leader"],
+			"step at 1.5",
+			"step at 2.2",
 		],
 		["Not needed for the outage", ["user: The link between server-1 and server-2 was cut", "heal server-1 server-2"]],
 	]);
@@ -478,20 +480,19 @@ test("a needed fault keeps its card after its end, and an untested one stays “
 	const failure = answer({ check: "any", title: "A rule.", atUs: 400_000, causes: [[timed]], steps });
 	const repair = { atUs: 500_000, tone: "repair", nodes: [1], text: "server-1 restarted" } as unknown as TurningPoint;
 	expect(sectionsOf({ ...input, points: [repair] }, failure)).toEqual([
-		["This fault was needed for the failed check", ["user: server-1 crashed", "", "server-1 restarted"]],
+		[
+			"This fault was needed for the failed check",
+			["user: server-1 crashed", "", "server-1 restarted"],
+			"1 ping failed",
+		],
 		["Broken now", ["user: client-1 was paused", "resume client-1"]],
 	]);
 });
 
-test("a chain has the repair in its place, but neither the fault nor the harm", () => {
+test("a fault's card has its repair, and the steps end with the harm", () => {
 	const input = inputAt("two-phase-commit", 1.9, [1.17, "crash coordinator"], [1.5, "restart coordinator"]);
 	const lostWrites = "coordinator lost writes that were not yet synced";
-	const steps = [
-		{ ...stepAt(1.17, "the crash"), isFault: true },
-		stepAt(1.17, lostWrites),
-		stepAt(1.7, "it went on"),
-		stepAt(1.8, "the harm", "symptom"),
-	];
+	const steps = [stepAt(1.17, lostWrites), stepAt(1.7, "it went on"), stepAt(1.8, "the harm", "symptom")];
 	const restart = {
 		atUs: 1_600_000,
 		tone: "repair",
@@ -500,7 +501,7 @@ test("a chain has the repair in its place, but neither the fault nor the harm", 
 	} as unknown as TurningPoint;
 	const failure = answer({ causes: [[fault(1.17, "crash coordinator")]], steps });
 	expect(sectionsOf({ ...input, points: [restart] }, failure)).toMatchObject([
-		[expect.any(String), [expect.any(String), "", lostWrites, "coordinator restarted", "it went on"]],
+		[expect.any(String), [expect.any(String), "", "coordinator restarted"], lostWrites, "it went on", "the harm"],
 	]);
 });
 
@@ -514,7 +515,7 @@ test("lines that were given in advance for one instant are separate faults", () 
 	expect(health.faults.map(({ name }) => name)).toEqual(["3 cut links", "the crash of fast"]);
 });
 
-test("an outage hides neither a broken invariant nor its chain", () => {
+test("an outage hides neither a broken invariant nor its steps", () => {
 	const input = inputAt("clock-sync", 9, [2, "crash server"]);
 	const { view, checks } = required(input.snapshot, "a snapshot");
 	const failed = checks.slice(0, 1).map((check) => ({ ...check, result: "failed" as const }));
@@ -529,7 +530,7 @@ test("an outage hides neither a broken invariant nor its chain", () => {
 		steps: [stepAt(2.3, "a wrong answer"), stepAt(2.4, "the harm", "check")],
 	});
 	expect(sectionsOf(input, outage, violation)).toMatchObject([
-		[expect.any(String), [expect.any(String), "restart server", "a wrong answer"]],
+		[expect.any(String), [expect.any(String), "restart server"], "a wrong answer", "the harm"],
 	]);
 });
 

@@ -23,6 +23,15 @@ const pythonCases = (word: string): readonly OwnCase[] => [
 	[`${word} gone.py`, `${word}: gone.py: No such file or directory`],
 ];
 
+const editorCases = (word: string): readonly OwnCase[] => [
+	[`${word} new.py`, ""],
+	["ls", ""],
+	[`${word} example.py`, "saved example.py (3B)", "hi\n"],
+	[`${word} example.py`, "", "other\n"],
+	["cat example.py", "hi"],
+	[`${word} /`, `${word}: /: Is a directory`],
+];
+
 export const ownCases: { readonly [word: string]: readonly OwnCase[] } = {
 	df: [
 		["echo hi > a", ""],
@@ -38,6 +47,9 @@ export const ownCases: { readonly [word: string]: readonly OwnCase[] } = {
 		["download a", "a (3B)"],
 		["download b", "download: b: No such file or directory"],
 	],
+	edit: editorCases("edit"),
+	nano: editorCases("nano"),
+	vi: editorCases("vi"),
 	lorem: [
 		["lorem 2k | wc -c", "2048"],
 		["lorem 1601KB", "lorem: 1601KB: too large; the maximum is 1600KB"],

@@ -53,7 +53,7 @@ const scenario = labPlan("leader-election");
 
 test("the Menu leads to the experiments, the run's own actions, the appearance and the help", () => {
 	expect(paths(menuIn("mainMenu", freePlay, "working"))).toEqual([
-		...["What if?", "Sweep…", "Find a failure…", "Branches", "Play the scenario", "About this lab"],
+		...["What if?", "Measure…", "Find a failure…", "Branches", "Play the scenario", "About this lab"],
 		...["Save", "Save as scenario", "Run with another seed…", "Copy seed 42", "End run"].map(
 			(one) => `This run › ${one}`,
 		),
@@ -65,7 +65,7 @@ test("the Menu leads to the experiments, the run's own actions, the appearance a
 
 test("a comparison's Menu offers nothing that needs the side column", () => {
 	const offered = paths(menuIn("mainMenu", freePlay, "comparing"));
-	expect(offered).toContain("Sweep…");
+	expect(offered).toContain("Measure…");
 	expect(offered.filter((path) => ["What if?", "About this lab"].includes(path))).toEqual([]);
 });
 

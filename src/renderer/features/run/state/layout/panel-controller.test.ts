@@ -11,6 +11,7 @@ function setUp(labId = "ping") {
 		tab: "cluster",
 		side: "home",
 		branches: [],
+		openTabs: [],
 	} as unknown as RunState);
 	const loaded: string[] = [];
 	const panels = new PanelController({
