@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The web host listens on 127.0.0.1 only, unless it is given another address. */
 import { createServer } from "node:net";
 import { afterAll, expect, onTestFinished } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { contractVersion } from "../../src/contract/calls.ts";

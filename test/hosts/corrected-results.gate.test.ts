@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Files of release 7043e85d whose results a corrected check or service can change. If a test here fails, change the
  * product and not the archive; test/fixtures/releases/README.md describes it.

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Each file of docs/reference/versions.md, as a later release might write it. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The requests of Maelstrom's workloads have changed since release 005b8fab. What it saved keeps its events. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Finding yesterday's session: the search of the library, and the times in its list. */
 import { utimesSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What a failed run shows of a program: the step that broke the rule, the states, and the fields of replies. */
 import { afterAll, expect, test } from "vitest";
 import { compile, type LabText } from "../../src/engine/run/lab-text.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The manual as it is shipped: its links, the pages that the code cites, the search, and where Help reopens. */
 import { posix } from "node:path";
 import { lexer, walkTokens } from "marked";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What the window can still offer when its connection to a real lab service ends. */
 
 import { afterAll, beforeEach, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readdirSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parseLastJson, type RunJson, runCli } from "../../support/hosts/command-line.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { runCli } from "../../support/hosts/command-line.ts";

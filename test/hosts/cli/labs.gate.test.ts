@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { describe, expect, test } from "vitest";
 import { labTopics } from "../../../src/shared/lab/topics.ts";
 import { parseLastJson, runCli } from "../../support/hosts/command-line.ts";

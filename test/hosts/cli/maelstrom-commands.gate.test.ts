@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Maelstrom's command lines are parsed, and compiled into the test that they ask for. Nothing runs here. */
 import { writeFileSync } from "node:fs";
 import { Command } from "commander";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** No command changes a file that the user did not name, a session that is in use, or its own input. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** `quorate replay --summary`, and the same account at the top of the report. */
 
 import { join } from "node:path";

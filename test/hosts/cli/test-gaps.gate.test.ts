@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What a pass says that it did not test. Nothing runs here. */
 import { writeFileSync } from "node:fs";
 import { Command } from "commander";

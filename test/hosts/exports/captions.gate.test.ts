@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

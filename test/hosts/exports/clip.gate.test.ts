@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The frames of a clip, and its encoding, against Skia's decoder. */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";

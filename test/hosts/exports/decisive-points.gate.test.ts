@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** However little room a timeline has, its key names the causes of the outage and the repair that ended it. */
 import { expect, test } from "vitest";
 import { layOutStateTimeline } from "../../../src/drawing/state-timeline/timeline-layout.ts";

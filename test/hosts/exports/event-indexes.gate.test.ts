@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Snapshots refer to events by their index in the run, even if the session stores only some of them. */
 import { afterAll, expect, test } from "vitest";
 import { snapshotAt } from "../../../src/main/export/cluster-snapshots.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Formats that correlate events stay valid under any filter and with an inconsistent log. */
 import { DOMParser } from "@xmldom/xmldom";
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A typed line has one duration: captions, timelines and the report all repeat the terminal's. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** pcapng exports, checked block by block with our own parser, and with tshark if it is installed. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

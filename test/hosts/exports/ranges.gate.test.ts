@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Timelines and reports of a part of a run. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { exportText, withSession } from "../../support/exports/export-helpers.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Cluster snapshots at several times from one pass over the log. */
 import { describe, expect, test } from "vitest";
 import { type ClusterSnapshot, snapshotAt, snapshotsAt } from "../../../src/main/export/cluster-snapshots.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The story of a failure in the exported cluster and in the report. */
 import { HtmlValidate } from "html-validate";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";

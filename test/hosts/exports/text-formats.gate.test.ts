@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds, eventSchema } from "../../../src/shared/events/event-schema.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** No text leaves an exported picture, whatever the titles, names and durations. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

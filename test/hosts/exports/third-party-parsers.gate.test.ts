@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The jsonl and trace exports, checked with third-party parsers. */
 import { parseChunked } from "@discoveryjs/json-ext";
 import { buildModel, type EventModel, type ThreadModel } from "@tracerbench/trace-model";

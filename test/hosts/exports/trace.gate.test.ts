@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The trace export: a small run compared with the full expected output, and a recorded run compared with its log. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import {

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The report includes what was typed in a shell and what was answered. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";

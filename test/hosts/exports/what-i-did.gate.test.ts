@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The report says what the student did, and what it did to the cluster. */
 import { afterAll, expect, test } from "vitest";
 import { fixOf } from "../../../src/engine/why/fix.ts";

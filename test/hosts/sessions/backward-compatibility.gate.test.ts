@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes.
  * They can be replayed and exported, and verified as far as the code that they depend on is unchanged.

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Sessions of WebAssembly programs: the module is stored once, and the file needs nothing beside it. */
 import { createHash } from "node:crypto";
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Program messages share one name. Every query, export and check presents them by their type instead. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type PagedEvent, readEventPage } from "../../../src/contract/event-page.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Lines with a duration or a repetition in hand-ins and in the warnings about a lab. */
 
 import { afterAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Reads a synthetic format 1 session that has a fork in its second block. */
 import { createHash } from "node:crypto";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";

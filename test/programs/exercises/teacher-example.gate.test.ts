@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Runs the example of docs/reference/exercises.md, as a teacher would save it. */
 
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A Python process reaches nothing on the real computer, even without the runtime's refusals. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";

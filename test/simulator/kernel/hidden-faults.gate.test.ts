@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Hidden faults: the seed picks the node and the time, the plan reveals neither, and the run can be recorded and
  * replayed.

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What the failed checks of real runs say. */
 import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

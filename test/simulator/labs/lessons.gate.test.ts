@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Runs every lesson from its first step to its last and checks its claims (conditions that it asserts) against the
  * simulation.

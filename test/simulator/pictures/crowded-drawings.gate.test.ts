@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Drawings of real runs that have more to show than room for it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The operation that a lesson's drawing of a history highlights, compared with a brute force over its bars. */
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";

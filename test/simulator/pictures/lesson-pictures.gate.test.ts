@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Compares what lessons draw from the event log with the state inside the services, in real runs. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The lesson drawings of carts, calls, logs, replicas and queues, compared with the events of their runs. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Compares laid-out timelines of states under random faults with the kernel, the nodes' own memory and the raw events.
  * `QUORATE_SEEDS` multiplies the number of runs.

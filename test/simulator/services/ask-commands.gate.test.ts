@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Every `ask` command in docs/reference/os reaches its service, also on a node where another service comes first. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Backoff, call ids, changing content, key placement and the register client, in the labs of their lessons. What the
  * services publish and the drawings show is compared with the messages of the run.

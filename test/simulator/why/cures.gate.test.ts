@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The cures that `quorate why` offers, and their prices. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Which cures are confirmed, and that the options of a fix start the very run that was confirmed. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Corrections of an assignment with runs: what they keep, what they refuse, and what they tell the teacher. */
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

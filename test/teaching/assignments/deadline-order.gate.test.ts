@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A changed deadline makes no new edition, yet a student who opens an older file must keep it. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";

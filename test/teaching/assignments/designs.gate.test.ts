@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Design tasks in assignments. If a test with format-8/ fails, change the product and not those files. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Marks programs by levels, with the key in format-5/. If a test here fails, change the product and not those files. */
 
 import { readFileSync } from "node:fs";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Two teachers edit one lesson, and publish editions of their own. */
 import { mkdtempSync, readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Only files that need it get a format that 0.7.0 refuses, and the teacher learns of it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The order of options in new assignments, in their later editions, and in those of releases. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The optional stage of the Raft project, in new assignments and in one that release ee29046e made. */
 import { strFromU8 } from "fflate/browser";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** How a lesson's pictures are found, checked and stored, whatever their names. */
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Pictures, formulas and links in assignments and exports. Never change the JSON files in format-9-pictures/. */
 import { readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";

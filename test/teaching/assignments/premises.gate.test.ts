@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Changes of the text above a question. The expected points were worked out by hand. */
 import { afterAll, expect, test } from "vitest";
 import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";

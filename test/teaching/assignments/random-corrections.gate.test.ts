@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Marks hand-ins from random editions, and compares the points with a model that gives every option a hidden id. */
 import { afterAll, expect, test } from "vitest";
 import { required } from "../../../src/shared/errors.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A new assignment with points for a task turns off "Find a failure". */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

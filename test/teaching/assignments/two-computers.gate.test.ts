@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Two teachers correct a key and mark by hand at random, and open each other's backups in random order. The marks are
  * compared with a model that knows what they meant.

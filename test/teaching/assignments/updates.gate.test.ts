@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Tests that updating Quorate in the middle of a school term does not change any student's marks. */
 
 import { readFileSync } from "node:fs";

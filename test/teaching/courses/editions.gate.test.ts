@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Course editions: the warnings before saving, the saved histories, and how stored answers resolve. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Derives design tasks from labs. test/hosts/make-task.slow.test.ts saves some. */
 
 import { readFileSync } from "node:fs";

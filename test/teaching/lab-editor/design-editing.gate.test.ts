@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The lab editor within the rules of a design task. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The editor's decisions about problems, from real compiler output that has passed the window's contract. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

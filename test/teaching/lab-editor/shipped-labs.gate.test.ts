@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The labs that come with Quorate beside the built-in ones, which properties.slow.test.ts checks. */
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

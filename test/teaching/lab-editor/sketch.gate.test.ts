@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A shop that is sketched by mouse: what its cables do, what the editor says about them, and its free play. */
 import { globSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: parameters of labs
 
 import { readdirSync, readFileSync } from "node:fs";

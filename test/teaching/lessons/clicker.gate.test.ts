@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { expect, test } from "vitest";
 import { stepBackwards, stepForwards } from "../../../src/renderer/features/lessons/clicker.ts";
 import { required } from "../../../src/shared/errors.ts";

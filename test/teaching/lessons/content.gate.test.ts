@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Checks the content of the built-in lessons: edits do not invalidate saved answers, no guessing strategy beats chance,
  * and the textbook terms are taught, in the glossary and in the review.

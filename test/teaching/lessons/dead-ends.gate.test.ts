@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A task that cannot succeed any more says so: in practice, in an assignment, and in the check of a lesson. */
 
 import { describe, expect, test } from "vitest";

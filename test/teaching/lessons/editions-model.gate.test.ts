@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Random edits, editions and answers, compared with a model in which every step and option has a hidden id. The model
  * knows nothing of digests or stamps.

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What a student finds on the lesson page after the lesson has changed. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";

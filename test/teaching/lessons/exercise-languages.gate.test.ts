@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Exercises in JavaScript and Python: the lesson's syntax, the student's choice, and the assignment. Runs no program. */
 import { afterAll, describe, expect, test } from "vitest";
 import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** An extra part that the student opens from the start page, before the required steps. */
 import { expect, test } from "vitest";
 import { listPendingSteps } from "../../../src/renderer/features/lessons/state/lesson-state.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A drawing's heading is displayed only over the state of the run that it describes. */
 import { expect, test } from "vitest";
 import { drawnPoint, isDescribed, shownBlocks } from "../../../src/renderer/features/lessons/shown-blocks.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A `history` question from its source to its marks. orders.test.ts tests the search. */
 import { afterAll, describe, expect, test } from "vitest";
 import { exportableQuestions } from "../../../src/main/teaching/lesson-export/filled-lesson.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Tests reading lesson files as teachers write them: with typos, with trailing spaces, or with a custom lab file. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";

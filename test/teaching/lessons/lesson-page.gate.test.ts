@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { flushJournals } from "../../../src/renderer/features/lessons/state/action-journal.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";

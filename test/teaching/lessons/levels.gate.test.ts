@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** How a lesson declares the levels of an exercise, and what the check of a lesson says about them. */
 
 import { afterAll, expect, test } from "vitest";

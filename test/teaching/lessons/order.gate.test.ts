@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The built-in lessons, exercises and design tasks are in one order, in which nothing is needed before it is taught. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** An assignment on a released lesson holds labs that release 0.7.0 can read, because they are that release's own. */
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";

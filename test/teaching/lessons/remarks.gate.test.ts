@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Remarks and hints that depend on the student's attempt: on the page, in the check of a lesson, and in assignments. */
 
 import { describe, expect, test } from "vitest";

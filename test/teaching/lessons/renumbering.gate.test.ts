@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Saved work refers to a lesson by its id, so moving the lesson on the path changes none of it. */
 import { expect, test } from "vitest";
 import { listLessons } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";

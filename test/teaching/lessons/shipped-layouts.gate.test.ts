@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Saved progress still finds every step and option that the built-in lessons had in 0.5.0 and 0.6.0. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What the stage shows besides a step's own drawing: the picture of a run that starts, and the plot of trials. */
 import { expect, test } from "vitest";
 import { createPlanCache } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The start page's entries and search, on the built-in material and on a teacher's library and course. */
 import { afterAll, expect, test } from "vitest";
 import { viewCourse } from "../../../src/main/catalog/course-catalog.ts";

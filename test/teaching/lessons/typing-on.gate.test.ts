@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The terminal keeps its prompt when a step has no task left. */
 import { expect, test } from "vitest";
 import { canType } from "../../../src/renderer/features/lessons/state/line-target.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The walkthrough block: its selectors, its errors, and stepping through it on the lesson page. */
 
 import * as fc from "fast-check";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Feedback has the answers only when nobody can hand in any more, or when the teacher has released them. */
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { expect, test } from "vitest";
 import { correctKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
 import { questionsOf, withoutAnswers } from "../../../src/teaching/assignment/questions.ts";

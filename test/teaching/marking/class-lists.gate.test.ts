@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import * as fc from "fast-check";
 import { strToU8, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Criteria with points in the lesson, and criteria that change after answers were ticked. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
 import { correctKeyFile } from "../../../src/main/teaching/marking/key-file.ts";

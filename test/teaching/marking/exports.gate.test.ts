@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { existsSync, readFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import readXlsxFile from "read-excel-file/node";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What students read: feedback pages and their names, Moodle's comments and Gradescope's results. */
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";

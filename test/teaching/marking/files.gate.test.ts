@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readdirSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";

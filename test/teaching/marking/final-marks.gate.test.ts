@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** An update of Quorate changes no saved mark. Here, the updated version cannot repeat any run of the lab `ping`. */
 import { globSync, rmSync } from "node:fs";
 import { describe, expect, onTestFinished, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { describe, expect, test } from "vitest";
 import { gradescopeSchema, readCanvasGradebook } from "../../support/teaching/gradebook-readers.ts";
 import { buildHandIn, Course, moodlePath } from "./course.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readCanvasGradebook, readMoodleWorksheet } from "../../support/teaching/gradebook-readers.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A lecturer and an assistant exchange backups. Each hand-in has 4 automatic points, and a text with three criteria. */
 import { afterAll, expect, test } from "vitest";
 import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * Release 0.8.0 (aac4432bb) made and marked this class. Its order was "Send, Wait, Reply", then "Reply, Send, Wait" as a
  * new question, which the teacher later called a wrong key. After "Send" became "Sends", the first order was restored,

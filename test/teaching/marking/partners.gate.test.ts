@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Who gets the points of a hand-in. By default a hand-in earns 4 of 10 points; a weak one earns 2. */
 import { describe, expect, test } from "vitest";
 import { exceedsGroupSize } from "../../../src/teaching/assignment/student.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { planStrayExclusions } from "../../../src/teaching/marking/stray-hand-ins.ts";

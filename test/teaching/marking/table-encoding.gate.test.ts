@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A spreadsheet's plain CSV has its computer's code page, which the file does not name. */
 import { expect, test } from "vitest";
 import { parseClassList } from "../../../src/main/teaching/marking/class-list-file.ts";

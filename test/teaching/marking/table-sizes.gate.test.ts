@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { parseClassList } from "../../../src/main/teaching/marking/class-list-file.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { QuorateError } from "../../../src/shared/errors.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** What the platform's copy holds, what it leaves out when it is full, and which copies it refuses to read. */
 import { readFileSync } from "node:fs";
 import { zstdCompressSync } from "node:zlib";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** The ways in which a learning platform loses work, one at a time. */
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /**
  * A student does a course on two devices, at random, with reloads, offline periods, expired logins and a new edition.
  * The oracle is the list of the answers that were given.

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Tests how the code of programs is compacted in a log, and carried by a progress file. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 import { readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";

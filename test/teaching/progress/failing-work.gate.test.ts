@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A finished exercise is not listed as done while its code fails the test. */
 import { expect, test } from "vitest";
 import { codeDigest } from "../../../src/teaching/lesson/exercise.ts";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** A student restores their work from a hand-in. */
 import { readdirSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Tests that the progress and the copies for other editors keep a student's code in both languages. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";

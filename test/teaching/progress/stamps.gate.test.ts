@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Progress files whose actions have stamps. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Also runs under Wine.
 /** Similar answers among Python programs, in a class that also writes JavaScript. */
 import { afterAll, expect, test } from "vitest";
 import { makeAssignment } from "../../../../src/main/teaching/assignment/new-assignment.ts";
