@@ -13,7 +13,7 @@ import { nodeProgram } from "./scripts/node-program.ts";
 import { pictureCodec } from "./scripts/picture-codec.ts";
 import { rendererConfig } from "./scripts/renderer-config.ts";
 import { engineAssets } from "./scripts/sandbox/engine-assets.ts";
-import { licenseListName } from "./scripts/third-party-notices.mjs";
+import { licenseListName } from "./scripts/third-party-notices.ts";
 
 const root = import.meta.dirname;
 /** The bundles also run in the Node 24 of the tests' Electron, and in the Node 22 of the tests under Wine. */

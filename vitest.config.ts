@@ -1,44 +1,31 @@
 /**
- * A file named `*.slow.test.ts` is in the slow tier, every other in the fast tier. `QUORATE_TIER=fast|slow` selects
- * one, and `unit` the fast tests of src and test/architecture; by default all run. `deep` runs the files that use
- * test/support/depth.ts, with more seeds and cases, and `wine` those of test/tiers/wine.ts. `QUORATE_SHARDS=a,b` narrows
- * a tier to shards of test/tiers/shards.ts. Projects group files by how they are loaded, whatever their tier.
+ * `QUORATE_TIER` lists the tiers of test/tiers/tiers.ts to run, such as `fast,gate`; by default all files run. Projects
+ * group files by how they are loaded, whatever their tier.
  */
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { selectFiles } from "./test/tiers/shards.ts";
-import { isSlow, listTestFiles } from "./test/tiers/test-files.ts";
-import { runsUnderWine } from "./test/tiers/wine.ts";
+import { listTestFiles, tierOf } from "./test/tiers/test-files.ts";
+import { selectFiles } from "./test/tiers/tiers.ts";
 
 const root = import.meta.dirname;
 
 // Tests start hundreds of threads and processes, which would each compile the same modules.
 process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compiled");
 
-const tier = process.env.QUORATE_TIER;
-const suffix = tier === "slow" ? "{gate,slow}.test.{ts,tsx}" : "test.{ts,tsx}";
-const shards = process.env.QUORATE_SHARDS?.split(",").filter((name) => name !== "") ?? [];
-const hasOnlyFastShards = shards.length > 0 && shards.every((name) => name === "fast" || name === "gate-fast");
-const hasSlowTests = tier !== "fast" && tier !== "unit" && tier !== "wine" && !hasOnlyFastShards;
+const tiers = process.env.QUORATE_TIER?.split(",");
+const hasSlowTests = tiers?.some((tier) => tier !== "fast" && tier !== "wine") ?? true;
 
-/** The files outside the chosen shards, and those that the deep tier or Wine does not run. */
 function listUnselectedFiles(): readonly string[] {
-	const isDeep = tier === "deep";
-	const isWine = tier === "wine";
-	if (!isDeep && !isWine && shards.length === 0) return [];
+	if (tiers === undefined) return [];
 	const files = listTestFiles();
-	const selected = new Set(selectFiles(isWine ? files.filter(runsUnderWine) : files, { isDeep, shards }));
+	const selected = new Set(selectFiles(files, tiers));
 	return files.map(({ path }) => path).filter((path) => !selected.has(path));
 }
 
-const excluded = [
-	...listUnselectedFiles(),
-	...(hasSlowTests ? [] : ["**/*.{gate,slow}.test.*"]),
-	...(tier === "unit" ? ["test/!(architecture)/**"] : []),
-];
+const excluded = listUnselectedFiles();
 
 /** These tests need no build. If there is one anyway, they share the processes and the loaded code of the others. */
 const pureTests = ["src/{shared,drawing,lab-editor,teaching,contract,core,engine,os}/**/*"];
@@ -75,7 +62,7 @@ function project(
 	name: string,
 	{ include = [], exclude = [], ...options }: NonNullable<TestProjectInlineConfiguration["test"]>,
 ): TestProjectInlineConfiguration {
-	const withSuffix = (stem: string): string => `${stem}{,.gate,.slow}.${suffix}`;
+	const withSuffix = (stem: string): string => `${stem}{,.gate,.slow}.test.{ts,tsx}`;
 	return {
 		extends: true,
 		test: { name, ...options, include: include.map(withSuffix), exclude: [...exclude.map(withSuffix), ...excluded] },
@@ -110,7 +97,7 @@ const longFiles = [
  * rather than among or after those of "node", whose workers keep a browser.
  */
 function rankOf({ moduleId, project }: TestSpecification): number {
-	if (!isSlow(moduleId)) return 2;
+	if (tierOf(moduleId) === "fast") return 2;
 	if (project.name !== "node") return 0;
 	return longFiles.some((name) => moduleId.includes(`/${name}.`)) ? 1 : 2;
 }
@@ -128,7 +115,7 @@ export default defineConfig({
 	test: {
 		pool: "forks",
 		setupFiles: ["test/support/setup/cpu-time.ts", "test/support/setup/each-file.ts"],
-		// The slow tier's browser tests spend part of their time waiting. Otherwise a further process only compiles the
+		// Browser tests spend part of their time waiting. Otherwise a further process only compiles the
 		// same code again.
 		maxWorkers: Math.min(4, availableParallelism() + (hasSlowTests ? 1 : 0)),
 		sequence: { sequencer: LongFirstSequencer },

@@ -3,7 +3,7 @@
  * main build.
  */
 import { build, type Plugin, type Rolldown } from "vite";
-import { licenseListName } from "./third-party-notices.mjs";
+import { licenseListName } from "./third-party-notices.ts";
 
 export interface BundleOptions {
 	readonly root: string;

@@ -13,7 +13,7 @@ export function ensureBuilt({ needsPage = true } = {}) {
 	const options = needsPage ? ["--if-stale"] : ["--if-stale", "--without-page"];
 	// Build output goes to stderr, because stdout belongs to the command.
 	return (
-		spawnSync(process.execPath, [join(rootDirectory, "scripts", "build.mjs"), ...options], {
+		spawnSync(process.execPath, [join(rootDirectory, "scripts", "build.ts"), ...options], {
 			stdio: ["ignore", 2, 2],
 		}).status === 0
 	);

@@ -2,7 +2,7 @@
 import { posix, resolve } from "node:path";
 import type { Plugin } from "vite";
 import { type BundleOptions, bundleInMemory } from "./bundle.ts";
-import { licenseListName } from "./third-party-notices.mjs";
+import { licenseListName } from "./third-party-notices.ts";
 
 const loaderPath = "src/shared/program/load-parsers.cjs";
 const bundleName = "parsers.cjs";

@@ -1,11 +1,17 @@
 /**
- * If this Node is unsuitable, runs the command again in the pinned one. Import this module first. The other imports of
- * the script are still loaded by the old Node, so they must have no side effects and no new syntax.
+ * Stops a Node that is too old. npm checks `devEngines` itself, but not for an installed package, nor before npm 10.9.
+ * Keep the syntax readable by old versions.
  */
-import { continueIn, findReplacementNode, putOnPath } from "./get-node/launch.mjs";
 
-const replacement = await findReplacementNode(process.versions.node);
-if (replacement !== null) {
-	putOnPath(replacement);
-	await continueIn(replacement, process.argv.slice(1));
+/** As in `engines` of package.json. */
+const minNodeMajor = 26;
+/** The CLI's exit code for internal errors. */
+const exitInternal = 70;
+
+const version = process.versions.node;
+if (Number.parseInt(version, 10) < minNodeMajor) {
+	process.stderr.write(
+		`Quorate needs Node ${minNodeMajor} or newer from https://nodejs.org, but this is Node ${version}.\n`,
+	);
+	process.exit(exitInternal);
 }

@@ -11,7 +11,7 @@ import { type Plugin, parseSync, type Rolldown } from "vite";
 import type { PartsManifest } from "../src/main/threads/nodes/node-program.ts";
 import type * as Registry from "../src/os/registry.ts";
 import { bundleInMemory } from "./bundle.ts";
-import { licenseListName } from "./third-party-notices.mjs";
+import { licenseListName } from "./third-party-notices.ts";
 
 export interface NodeProgramOptions {
 	readonly root: string;

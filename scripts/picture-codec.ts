@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Plugin } from "vite";
-import { licenseListName } from "./third-party-notices.mjs";
+import { licenseListName } from "./third-party-notices.ts";
 
 const read = (path: string): Buffer =>
 	readFileSync(join(createRequire(import.meta.url).resolve("canvaskit-wasm"), "../..", path));

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /**
  * The `quorate` command, also `npm run -s quorate -- ...`. In a checkout it first rebuilds a stale out/. The CLI then
- * runs in this process, so signals and exit codes need no forwarding.
+ * runs in this process, so signals and exit codes need no forwarding. This file and its imports are JavaScript,
+ * because Node strips no types under node_modules.
  */
 import "./needed-node.mjs";
 import module from "node:module";
@@ -23,7 +24,7 @@ function isInsideProject() {
 }
 
 /** The arguments with which a command may read the one-file page. Other commands do not wait for its build. */
-const pageArgumentPattern = /^(serve|bench|(--format=)?replay)$|\.html$/;
+const pageArgumentPattern = /^(serve|(--format=)?replay)$|\.html$/;
 
 exitWithNpm();
 if (ensureBuilt({ needsPage: process.argv.some((argument) => pageArgumentPattern.test(argument)) })) {

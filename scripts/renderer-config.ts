@@ -6,7 +6,7 @@ import { rootDirectory } from "./build-state.mjs";
 import { pageParsers } from "./lazy-parsers.ts";
 import { manual } from "./manual.ts";
 import { browserCheck, buildTarget, oldestVersions } from "./supported-browsers.ts";
-import { licenseListName } from "./third-party-notices.mjs";
+import { licenseListName } from "./third-party-notices.ts";
 
 /** The page may load its own files and nothing else: no inline script, no eval, no network. */
 const contentSecurityPolicy = [

@@ -13,7 +13,7 @@ export function restoreWorkingDirectory() {
 }
 
 /** @param {number} pid */
-function isAlive(pid) {
+export function isAlive(pid) {
 	try {
 		process.kill(pid, 0);
 		return true;

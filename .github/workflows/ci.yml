@@ -42,30 +42,16 @@ jobs:
           cache: false
       - name: Allow the browsers' sandboxes
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/full --deep
+      - run: .ci/run --full --deep
 
   full:
     name: tests (${{ matrix.shard }})
     strategy:
       fail-fast: false
       matrix:
-        shard:
-          - fast
-          - gate-fast
-          - gate-browser
-          - gate-node
-          - gate-desktop
-          - other-programs
-          - packages
-          - lessons
-          - window-a-m
-          - window-n-z
-          - e2e
-          - hosts
-          - programs-and-teaching
-          - simulator
+        shard: [1, 2, 3, 4, 5, 6, 7, 8]
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
         with:
@@ -76,13 +62,12 @@ jobs:
           check-latest: true
           cache: npm
       - uses: actions/setup-go@v7
-        if: matrix.shard == 'other-programs'
         with:
           go-version: stable
           cache: false
       - name: Allow the browsers' sandboxes
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/full ${{ matrix.shard }}
+      - run: .ci/run --full --shard=${{ matrix.shard }}/${{ strategy.job-total }}
 
   check:
     if: github.event_name != 'schedule'
@@ -108,14 +93,14 @@ jobs:
 
       - name: Run the fast tier
         if: matrix.task == 'tests'
-        run: node scripts/require-browser.mjs && npm test
+        run: node scripts/require-browser.ts && npm test
 
       - name: Download Electron
         if: matrix.task == 'electron'
         run: node node_modules/electron/install.js
       - name: Run the main job in Electron
         if: matrix.task == 'electron'
-        run: npm run test:slow -- test/desktop/classroom-workflow
+        run: npm test test/desktop/classroom-workflow
 
   installers:
     name: installers (${{ matrix.platform }}-${{ matrix.arch }})
@@ -148,7 +133,7 @@ jobs:
           # The signature is ad hoc and uses no secret. Without it, the application does not start on Apple silicon.
           CSC_FOR_PULL_REQUEST: "true"
       - name: Build the portable folder
-        run: bash .github/build-portable.sh ${{ matrix.platform }}-${{ matrix.arch }}
+        run: npm run portable -- ${{ matrix.platform }}-${{ matrix.arch }}
       - uses: actions/upload-artifact@v7
         with:
           name: installers-${{ matrix.os }}
@@ -228,7 +213,7 @@ jobs:
   release:
     name: attach the page to the release
     if: github.event_name == 'push' && github.ref_type == 'tag'
-    needs: [check, full, page]
+    needs: [deep, full, check, installers, self-test, page]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

@@ -16,8 +16,8 @@ export async function measureInBaseline(
 	if (baseline === null) return {};
 	return withTempFolder(async (folder) => {
 		const out = join(folder, "bench.json");
-		const args = ["bench", "--runs", "1", "--out", out, ...labs.flatMap((lab) => ["--lab", lab]), part];
-		const { status, stderr } = spawnSync(process.execPath, [join(baseline, "scripts", "quorate.mjs"), ...args], {
+		const args = ["--runs", "1", "--out", out, ...labs.flatMap((lab) => ["--lab", lab]), part];
+		const { status, stderr } = spawnSync(process.execPath, [join(baseline, "scripts", "bench", "run.ts"), ...args], {
 			cwd: baseline,
 			encoding: "utf8",
 		});

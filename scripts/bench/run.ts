@@ -5,6 +5,8 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { compileCacheDirectory } from "../build-state.mjs";
+import { exitWithNpm, restoreWorkingDirectory } from "../under-npm.mjs";
 import { type BenchOptions, cliOf } from "./baseline.ts";
 import { measureInBaseline } from "./baseline-run.ts";
 import { benchBoot } from "./boot.ts";
@@ -140,6 +142,11 @@ function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchS
 		process.stdout.write(`  metric  ${metric}: ${median} (${min} to ${max})\n`);
 	process.stdout.write(`  note    ${note}\n\n`);
 }
+
+exitWithNpm();
+restoreWorkingDirectory();
+// The programs that are measured start with the cache that the `quorate` command gives them.
+process.env.NODE_COMPILE_CACHE ??= compileCacheDirectory;
 
 const defaultOut = join(import.meta.dirname, "..", "..", "bench-results", "bench.json");
 const { values, positionals } = parseArgs({

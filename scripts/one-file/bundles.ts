@@ -9,7 +9,7 @@ import { keepConstants } from "../bundle.ts";
 import { pageParsers } from "../lazy-parsers.ts";
 import { reactPlugin, rendererConfig } from "../renderer-config.ts";
 import { buildTarget } from "../supported-browsers.ts";
-import type { LicenseEntry } from "../third-party-notices.mjs";
+import type { LicenseEntry } from "../third-party-notices.ts";
 
 export interface Bundle {
 	/** The entry, which is also `main.js` of `scripts`. */

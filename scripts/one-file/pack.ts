@@ -10,7 +10,7 @@ import { assert } from "../../src/shared/errors.ts";
 import { rootDirectory } from "../build-state.mjs";
 import { quickJsLicense } from "../sandbox/engine-assets.ts";
 import { browserCheck } from "../supported-browsers.ts";
-import { formatNotices, noticesFileName } from "../third-party-notices.mjs";
+import { formatNotices, noticesFileName } from "../third-party-notices.ts";
 import { bundleLoader, bundleWindow, bundleWorker } from "./bundles.ts";
 
 type Files = { [path: string]: string | Uint8Array };

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pageFile, rootDirectory } from "../build-state.mjs";
-import { noticesFileName } from "../third-party-notices.mjs";
+import { noticesFileName } from "../third-party-notices.ts";
 
 export interface PortableFile {
 	/** Relative to the distribution's root, with forward slashes. */

@@ -7,7 +7,7 @@ import { quickJsFileName } from "../../src/main/sandbox/install.ts";
 import { processImageName } from "../../src/main/sandbox/process/process-engine.ts";
 import { pythonFileNames } from "../../src/main/sandbox/python/python-engine.ts";
 import { sandboxVersions } from "../../src/shared/program/sandbox-version.ts";
-import { type LicenseEntry, licenseListName } from "../third-party-notices.mjs";
+import { type LicenseEntry, licenseListName } from "../third-party-notices.ts";
 import { instrumentedQuickJs, quickJsPackage } from "./instrument.ts";
 import { readProcessFile } from "./python/process-image.ts";
 

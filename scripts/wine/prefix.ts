@@ -1,14 +1,14 @@
-/** Sets up a Wine prefix with Windows' Node, once per user. It is kept beside the cache of pinned Nodes. */
+/** Sets up a Wine prefix with Windows' Node, once per user, in the user's cache. */
+import { execFile } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { homedir } from "node:os";
 import { dirname, join, win32 } from "node:path";
-import { cacheDirectory } from "../get-node/cache.mjs";
-import { NodeUnavailableError } from "../get-node/errors.mjs";
-import { createEnvironment, findMicromamba } from "../get-node/from-conda.mjs";
-import type { CondaPin } from "../get-node/pins.mjs";
-import { runProgram } from "../get-node/run-program.mjs";
+import { promisify } from "node:util";
+
+const runProgram = promisify(execFile);
 
 /** Older than Quorate requires, because Node 24 and 26 do not start in Wine 8. */
-const pin: CondaPin = { platform: "win-64", version: "22.22.2" };
+const nodeVersion = "22.22.2";
 
 export const nodeFolder = "C:\\nodejs";
 
@@ -36,11 +36,7 @@ export function wineEnvironment(prefix: string): NodeJS.ProcessEnv {
 
 /** @returns a name such as `wine-8.0` */
 async function readWineVersion(): Promise<string> {
-	try {
-		return (await runProgram("wine", ["--version"], {})).trim().replace(/\s.*/s, "");
-	} catch (cause) {
-		throw new NodeUnavailableError("This test needs Wine. On Debian: sudo apt-get install wine wine64", { cause });
-	}
+	return (await runProgram("wine", ["--version"])).stdout.trim().replace(/\s.*/s, "");
 }
 
 /**
@@ -51,29 +47,38 @@ export async function waitForServerExit(prefix: string): Promise<void> {
 	await runProgram("wineserver", ["--wait"], { env: wineEnvironment(prefix) });
 }
 
+async function installNode(prefix: string): Promise<void> {
+	const channel = ["--override-channels", "--channel", "conda-forge"];
+	const target = ["--prefix", join(prefix, "drive_c", "nodejs"), "--platform", "win-64"];
+	const args = ["create", "--yes", "--quiet", "--always-copy", ...channel, ...target, `nodejs==${nodeVersion}`];
+	// With a package cache of its own, the download leaves no second copy behind.
+	const scratchFolder = join(prefix, "scratch");
+	await runProgram(process.env.MAMBA_EXE || "micromamba", args, {
+		env: { ...process.env, CONDA_PKGS_DIRS: scratchFolder },
+	});
+	rmSync(scratchFolder, { recursive: true, force: true });
+}
+
 async function setUp(prefix: string): Promise<void> {
-	const micromamba = findMicromamba();
-	if (micromamba === undefined) throw new NodeUnavailableError("This test needs micromamba, to get Windows' Node.");
 	const env = wineEnvironment(prefix);
 	await runProgram("wine", ["winecfg", "-v", "win10"], { env });
 	await waitForServerExit(prefix);
 	mkdirSync(join(prefix, "drive_c", ...tempFolderNames), { recursive: true });
 	const tempFolder = win32.join("C:\\", ...tempFolderNames);
 	await runProgram("wine", ["reg", "add", "HKCU\\Environment", "/v", "TEMP", "/d", tempFolder, "/f"], { env });
-	const scratchFolder = join(prefix, "scratch");
-	await createEnvironment(pin, { micromamba, prefix: join(prefix, "drive_c", "nodejs"), scratchFolder });
-	rmSync(scratchFolder, { recursive: true, force: true });
+	await installNode(prefix);
 	await waitForServerExit(prefix);
 }
 
 /**
  * @returns the path of the prefix
- * @throws NodeUnavailableError without Wine or micromamba, or if one of them fails
+ * @throws Error without Wine or micromamba, or if one of them fails
  */
 export async function providePrefix(): Promise<string> {
-	const prefix = join(dirname(cacheDirectory()), "wine", `${await readWineVersion()}-node-${pin.version}`);
+	const cache = process.env.XDG_CACHE_HOME || join(homedir(), ".cache");
+	const prefix = join(cache, "quorate", "wine", `${await readWineVersion()}-node-${nodeVersion}`);
 	if (existsSync(prefix)) return prefix;
-	process.stdout.write(`Setting up Wine with Node ${pin.version} from conda-forge, in ${prefix}\n`);
+	process.stdout.write(`Setting up Wine with Node ${nodeVersion} from conda-forge, in ${prefix}\n`);
 	mkdirSync(dirname(prefix), { recursive: true });
 	const staging = mkdtempSync(`${prefix}.`);
 	try {
@@ -95,5 +100,5 @@ export async function provideRandomLibrary(prefix: string): Promise<void> {
 	if (existsSync(library)) return;
 	const definition = join(prefix, "bcryptprimitives.def");
 	writeFileSync(definition, "EXPORTS\nProcessPrng = advapi32.SystemFunction036\n");
-	await runProgram("ld", ["-m", "i386pep", "--shared", "-e", "0", "-o", library, definition], {});
+	await runProgram("ld", ["-m", "i386pep", "--shared", "-e", "0", "-o", library, definition]);
 }

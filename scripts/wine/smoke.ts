@@ -1,6 +1,6 @@
 /**
- * `npm run test:wine-smoke`: runs the built command line with Linux's Node, and with Windows' Node under Wine. Both must
- * record the same events, read each other's files, and give the same marks.
+ * Runs the built command line with Linux's Node, and with Windows' Node under Wine. Both must record the same events,
+ * read each other's files, and give the same marks. Part of `.ci/run` and of `npm run test:full -- --wine`.
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";

@@ -4,7 +4,6 @@ import { once } from "node:events";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { NodeUnavailableError } from "../get-node/errors.mjs";
 import { nodeFolder, providePrefix, waitForServerExit, wineEnvironment } from "./prefix.ts";
 
 export interface RunOptions {
@@ -55,8 +54,8 @@ export class WindowsNode {
 		try {
 			return new WindowsNode(await providePrefix());
 		} catch (error) {
-			if (!(error instanceof NodeUnavailableError)) throw error;
-			process.stderr.write(`${error.message}\n`);
+			const advice = "These tests need Wine and micromamba: see docs/development/testing.md#tests-under-wine";
+			process.stderr.write(`${(error as Error).message}\n${advice}\n`);
 			return process.exit(1);
 		}
 	}

@@ -2,124 +2,80 @@
  * Tests how `npm start` downloads the Electron binary, and how it asks the application to quit on Windows, which has no
  * signals.
  */
+import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { desktopLaunchConfig } from "../../scripts/electron.mjs";
-import { fetchElectron } from "../../scripts/fetch-electron.mjs";
+import { promisify } from "node:util";
+import { zipSync } from "fflate";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { desktopLaunchConfig } from "../../scripts/electron.ts";
+import { startDownloadServer } from "../support/hosts/download-server.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 import { rootDirectory } from "./files.ts";
 
-const packageFolder = join(rootDirectory, "node_modules", "electron");
+describe.runIf(process.platform === "linux")("the Electron download", () => {
+	const packageFolder = "node_modules/electron";
+	const { version } = JSON.parse(readFileSync(join(rootDirectory, packageFolder, "package.json"), "utf8"));
+	const archiveName = `electron-v${version}-linux-${process.arch}.zip`;
+	const archivePath = `/v${version}/${archiveName}`;
+	const archive = zipSync({ electron: Buffer.from("program") });
+	let checkout: TempFolder;
 
-interface DownloadRequest {
-	readonly downloadOptions: {
-		readonly signal: AbortSignal;
-		getProgressCallback(progress: { transferred: number; total: number | null }): void;
-	};
-}
-
-let output = "";
-const out = {
-	isTTY: false,
-	write(text: string): boolean {
-		output += text;
-		return true;
-	},
-} as const;
-
-beforeEach(() => {
-	output = "";
-});
-afterEach(() => {
-	vi.useRealTimers();
-	vi.unstubAllEnvs();
-});
-
-/** A download that hangs until it is aborted. */
-const hangingDownload = ({ downloadOptions: { signal } }: DownloadRequest): Promise<string> =>
-	new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
-
-describe("the Electron download", () => {
-	test("continues while bytes arrive, however slowly, and reports progress", async () => {
-		vi.useFakeTimers();
-		const total = 100_000_000;
-		const download = async ({ downloadOptions: { signal, getProgressCallback } }: DownloadRequest): Promise<string> => {
-			for (let transferred = total / 200; transferred <= total; transferred += total / 200) {
-				await vi.advanceTimersByTimeAsync(transferred === total / 200 ? 10_000 : 50_000);
-				signal.throwIfAborted();
-				getProgressCallback({ transferred, total });
-			}
-			return "somewhere";
-		};
-		expect(await fetchElectron(packageFolder, { download: download as never, out })).toBeNull();
-		const lines = output.trimEnd().split("\n");
-		expect([lines.length, lines[1], lines.at(-1)]).toEqual([
-			11,
-			"quorate: 10 MB of 100 MB (10 %)",
-			"quorate: 100 MB of 100 MB (100 %)",
-		]);
+	// A checkout with Electron's real installer, which expects our archive.
+	beforeEach(() => {
+		checkout = new TempFolder();
+		const scripts = ["electron.ts", "proxy.ts", "build-state.mjs"].map((name) => `scripts/${name}`);
+		for (const path of ["package.json", ...scripts, `${packageFolder}/package.json`, `${packageFolder}/install.js`])
+			cpSync(join(rootDirectory, path), checkout.file(path));
+		for (const path of ["node_modules/@electron", "node_modules/@electron-internal"])
+			symlinkSync(join(rootDirectory, path), checkout.file(path));
+		const checksums = { [archiveName]: createHash("sha256").update(archive).digest("hex") };
+		writeFileSync(checkout.file(`${packageFolder}/checksums.json`), JSON.stringify(checksums));
+		mkdirSync(checkout.file("tmp"));
 	});
+	afterEach(() => checkout.remove());
 
-	test.each([
-		["the download never starts", 0, 16_000],
-		["the download stalls", 1, 61_000],
-	])("times out when %s", async (_, chunkCount, silenceMs) => {
-		vi.useFakeTimers();
-		const download = async (options: DownloadRequest): Promise<string> => {
-			for (let i = 0; i < chunkCount; i++) options.downloadOptions.getProgressCallback({ transferred: i, total: null });
-			return hangingDownload(options);
-		};
-		const result = fetchElectron(packageFolder, { download: download as never, out });
-		await vi.advanceTimersByTimeAsync(silenceMs);
-		expect(await result).toBe("nothing arrives from the network");
-	});
-
-	test("is aborted by Ctrl-C", async () => {
-		const abortController = new AbortController();
-		const result = fetchElectron(packageFolder, {
-			download: hangingDownload as never,
-			out,
-			signal: abortController.signal,
+	async function install(env: NodeJS.ProcessEnv): Promise<{ readonly program: string; readonly stderr: string }> {
+		const code = 'console.log(await (await import("./scripts/electron.ts")).electronBinary())';
+		const { stdout, stderr } = await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", code], {
+			cwd: checkout.path,
+			env: { HOME: checkout.path, TMPDIR: checkout.file("tmp"), ...env },
 		});
-		abortController.abort();
-		expect(await result).not.toBeNull();
+		return { program: stdout.trim(), stderr };
+	}
+
+	test("fails without a stack trace, succeeds at the next start, and is not repeated", async () => {
+		const files = new Map<string, Uint8Array>();
+		const mirror = await startDownloadServer(files);
+		const env = { ELECTRON_MIRROR: `${mirror.url}/` };
+		expect(await install(env)).toEqual({
+			program: "null",
+			stderr: expect.stringMatching(/^quorate: .*\n.* 404 .*\n$/),
+		});
+		files.set(archivePath, archive);
+		const { program } = await install(env);
+		expect(readFileSync(program, "utf8")).toBe("program");
+		expect(await install(env)).toEqual({ program, stderr: "" });
+		expect(mirror.requests).toEqual([archivePath, archivePath]);
 	});
 
-	test("uses the downloader and cache of Electron's install script, and can be retried after a failure", async () => {
-		const binary = Buffer.alloc(300_000, "Electron");
-		const checksum = createHash("sha256").update(binary).digest("hex");
-		let isMirrorDown = true;
-		const mirror = createServer(({ url = "" }, response) => {
-			const name = url.slice(url.lastIndexOf("/") + 1);
-			if (isMirrorDown) response.writeHead(404).end();
-			else if (name === "SHASUMS256.txt") response.end(`${checksum} *${requestedFile}\n`);
-			else {
-				requestedFile = name;
-				response.writeHead(200, { "Content-Length": binary.length }).end(binary);
-			}
-		});
-		let requestedFile = "";
-		await new Promise<void>((resolve) => mirror.listen(0, "127.0.0.1", resolve));
-		const cache = mkdtempSync(join(tmpdir(), "quorate-electron-"));
-		vi.stubEnv("ELECTRON_MIRROR", `http://127.0.0.1:${(mirror.address() as AddressInfo).port}/`);
-		vi.stubEnv("electron_config_cache", cache);
-		vi.stubEnv("electron_use_remote_checksums", "1");
-		try {
-			expect(await fetchElectron(packageFolder, { out })).toContain("404");
-			isMirrorDown = false;
-			expect(await fetchElectron(packageFolder, { out })).toBeNull();
-			expect(output).toMatch(/\(100 %\)\n$/);
-			isMirrorDown = true;
-			expect(await fetchElectron(packageFolder, { out })).toContain("404"); // Checksums are never cached.
-			expect(requestedFile).toMatch(/^electron-v.*\.zip$/);
-		} finally {
-			mirror.close();
-			rmSync(cache, { recursive: true, force: true });
-		}
+	test.each(["HTTP_PROXY", "http_proxy", "npm_config_proxy", "npm_config_https_proxy"])(
+		"uses the proxy in %s",
+		async (name) => {
+			const mirror = await startDownloadServer(new Map());
+			const proxy = await startDownloadServer(new Map([[archivePath, archive]]));
+			const { program } = await install({ ELECTRON_MIRROR: `${mirror.url}/`, [name]: proxy.url });
+			expect([existsSync(program), mirror.requests, proxy.requests]).toEqual([true, [], [archivePath]]);
+		},
+	);
+
+	test.each(["NO_PROXY", "npm_config_noproxy"])("goes directly to a host in %s", async (name) => {
+		const mirror = await startDownloadServer(new Map([[archivePath, archive]]));
+		const proxy = await startDownloadServer(new Map());
+		await install({ ELECTRON_MIRROR: `${mirror.url}/`, HTTP_PROXY: proxy.url, [name]: "127.0.0.1" });
+		expect([mirror.requests, proxy.requests]).toEqual([[archivePath], []]);
 	});
 });
 

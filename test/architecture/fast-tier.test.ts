@@ -1,9 +1,9 @@
 /**
  * The fast tier uses no browser, child process or wall clock, so that it is quick and its results do not depend on the
- * computer's load. A test that needs one belongs in a `*.slow.test.ts` file.
+ * computer's load. A test that needs one belongs in a `*.gate.test.ts` or `*.slow.test.ts` file.
  */
 import { expect, test } from "vitest";
-import { importsOf, isSlow, listTestFiles, readTestTree } from "../tiers/test-files.ts";
+import { importsOf, listTestFiles, readTestTree, tierOf } from "../tiers/test-files.ts";
 import type { FileTree } from "./files.ts";
 import { parseModule, visit } from "./imports.ts";
 
@@ -63,7 +63,9 @@ function findNeeds(tree: FileTree): { readonly [path: string]: readonly Need[] }
 }
 
 test("only the listed tests of the fast tier need a browser, a child process or the wall clock", () => {
-	const files = [...readTestTree()].filter(([path]) => !isSlow(path) && path !== "test/architecture/fast-tier.test.ts");
+	const files = [...readTestTree()].filter(
+		([path]) => tierOf(path) === "fast" && path !== "test/architecture/fast-tier.test.ts",
+	);
 	expect(findNeeds(new Map(files))).toEqual(exceptions);
 });
 

@@ -1,8 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { nodePins } from "../../scripts/get-node/pins.mjs";
-import { findNodeProblem, minNodeMajor } from "../../scripts/get-node/requirements.mjs";
 import { rootDirectory } from "./files.ts";
 
 interface LockEntry {
@@ -25,7 +23,8 @@ describe("npm ci on a fresh machine", () => {
 	const manifest = readJson("package.json") as LockEntry & {
 		readonly allowScripts: Readonly<Record<string, boolean>>;
 		readonly engines: { readonly node: string };
-		readonly scripts: Readonly<Record<string, string>>;
+		readonly devEngines: object;
+		readonly files: readonly string[];
 	};
 	const entries = (readJson("package-lock.json") as { readonly packages: Readonly<Record<string, LockEntry>> })
 		.packages;
@@ -61,11 +60,8 @@ describe("npm ci on a fresh machine", () => {
 	});
 
 	test.each(["linux", "darwin", "win32"].flatMap((os) => ["x64", "arm64"].map((cpu) => [os, cpu] as const)))(
-		"has a suitable pinned Node and a prebuilt better-sqlite3 on %s %s",
+		"has a prebuilt better-sqlite3 on %s %s",
 		(os, cpu) => {
-			const pin = nodePins[`${os}-${cpu}`];
-			for (const version of [pin?.conda.version, pin?.npm.version]) expect(findNodeProblem(version ?? "")).toBeNull();
-			expect(pin?.npm.integrity).toMatch(/^sha512-[\w+/]{86}==$/);
 			expect(existsSync(join(rootDirectory, `node_modules/better-sqlite3/prebuilds/${os}-${cpu}.node`))).toBe(true);
 		},
 	);
@@ -77,17 +73,22 @@ describe("npm ci on a fresh machine", () => {
 		expect(repackaged).toEqual([]);
 	});
 
-	test("has no script that gives TypeScript to a Node that may be too old", () => {
-		expect(Object.values(manifest.scripts).filter((command) => /\bnode \S+\.ts\b/.test(command))).toEqual([]);
-	});
-
-	test("accepts Node 26 and later", () => {
-		const versions = ["8.17.0", "20.20.2", "22.22.0", "24.21.0", "25.9.0", "26.0.0", "27.1.0"];
-		expect(versions.filter((version) => findNodeProblem(version) === null)).toEqual(["26.0.0", "27.1.0"]);
+	test("packs every script that the command imports, and none in TypeScript, which Node refuses under node_modules", () => {
+		const needed = new Set(["scripts/quorate.mjs"]);
+		for (const path of needed)
+			for (const [, name] of readFileSync(join(rootDirectory, path), "utf8").matchAll(/ "\.\/(.+)";$/gm))
+				needed.add(`scripts/${name}`);
+		expect(new Set(["scripts/quorate.mjs", ...manifest.files.filter((path) => path.startsWith("scripts"))])).toEqual(
+			needed,
+		);
+		expect([...needed].filter((path) => !path.endsWith(".mjs"))).toEqual([]);
 	});
 
 	test("finds the same Node in package.json, its types and the workflow as the scripts require", () => {
+		const check = readFileSync(join(rootDirectory, "scripts/needed-node.mjs"), "utf8");
+		const minNodeMajor = /minNodeMajor = (\d+)/.exec(check)?.[1];
 		expect(manifest.engines.node).toBe(`>=${minNodeMajor}`);
+		expect(manifest.devEngines).toEqual({ runtime: { name: "node", version: manifest.engines.node } });
 		expect(entries["node_modules/@types/node"]?.version).toMatch(new RegExp(`^${minNodeMajor}\\.`));
 		const workflow = readFileSync(join(rootDirectory, ".github/workflows/ci.yml"), "utf8");
 		expect(new Set(workflow.match(/node-version: .*/g))).toEqual(new Set([`node-version: ${minNodeMajor}`]));

@@ -1,9 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { nodePins } from "../../scripts/get-node/pins.mjs";
 import { portableContents } from "../../scripts/portable/contents.ts";
-import { nodeLicenseSources } from "../../scripts/portable/node-binary.ts";
 import { rootDirectory } from "./files.ts";
 
 const noticesPath = "out/THIRD-PARTY-NOTICES.txt";
@@ -40,11 +38,3 @@ test("the npm package and the portable folder contain the notices", () => {
 		expect.arrayContaining([`program/${noticesPath}`, "program/NODE-LICENSE.txt"]),
 	);
 });
-
-test.each(Object.entries(nodeLicenseSources))(
-	"the Node for %s has the same version as the Node for %s, whose licence text it reuses",
-	(system, source) => {
-		const versionOf = (name: string): string | undefined => nodePins[name]?.npm.version;
-		expect(versionOf(system)).toBe(versionOf(source));
-	},
-);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { extraInputs, isBuildFresh, sourceFingerprint, stampPathOf } from "../../scripts/build-state.mjs";
-import { formatCpuTimes, formatOverBudget, formatSummary, readReport } from "../../scripts/test-report.mjs";
+import { formatCpuTimes, formatOverBudget, formatSummary, readReport } from "../../scripts/test-report.ts";
 import { rootDirectory } from "./files.ts";
 
 let directory: string;
@@ -26,7 +26,7 @@ function write(path: string, text: string): string {
 function runVitest(): ReturnType<typeof readReport> {
 	const reportPath = join(directory, "report.json");
 	const vitest = join(rootDirectory, "node_modules", "vitest", "vitest.mjs");
-	const reporter = join(rootDirectory, "scripts", "json-reporter.mjs");
+	const reporter = join(rootDirectory, "scripts", "test-reporter.ts");
 	const options = ["--globals", `--reporter=${reporter}`, `--outputFile=${reportPath}`];
 	spawnSync(process.execPath, [vitest, "run", ...options], { cwd: directory });
 	return readReport(reportPath);
@@ -71,15 +71,18 @@ describe("build freshness", () => {
 	});
 });
 
-test.each(["quorate", "start", "dev", "build", "check"])("%s.mjs suggests npm ci when packages are missing", (name) => {
-	cpSync(join(rootDirectory, "scripts"), join(directory, "scripts"), { recursive: true });
-	mkdirSync(join(directory, "src"));
-	const { status, stderr } = spawnSync(process.execPath, [join(directory, "scripts", `${name}.mjs`)], {
-		encoding: "utf8",
-	});
-	expect(stderr).toMatch(/^quorate: the packages .* are not installed. Type: npm ci\n$/);
-	expect(status).not.toBe(0);
-});
+test.each(["quorate.mjs", "start.ts", "dev.ts", "build.ts", "check.ts"])(
+	"%s suggests npm ci when packages are missing",
+	(name) => {
+		cpSync(join(rootDirectory, "scripts"), join(directory, "scripts"), { recursive: true });
+		mkdirSync(join(directory, "src"));
+		const { status, stderr } = spawnSync(process.execPath, [join(directory, "scripts", name)], {
+			encoding: "utf8",
+		});
+		expect(stderr).toMatch(/^quorate: the packages .* are not installed. Type: npm ci\n$/);
+		expect(status).not.toBe(0);
+	},
+);
 
 describe("the summary of a test run", () => {
 	const result = (title: string, status: string, suite = "suite"): object => ({
@@ -87,12 +90,12 @@ describe("the summary of a test run", () => {
 		status,
 		ancestorTitles: [suite],
 	});
-	const file = (path: string, status: string, assertionResults: readonly object[], endTime = 0): object => ({
+	const file = (path: string, status: string, assertionResults: readonly object[]): object => ({
 		name: join(rootDirectory, path),
 		status,
 		assertionResults,
 		startTime: 0,
-		endTime,
+		endTime: 0,
 	});
 
 	function summarize(testResults: readonly object[], isLintOk = true): readonly string[] {
@@ -102,18 +105,19 @@ describe("the summary of a test run", () => {
 			.split("\n");
 	}
 
-	test("ends with every failed step and test, then the totals", () => {
+	test("ends with every failed step and test, then a total that counts only tests", () => {
 		const tests = [
 			result("one", "failed"),
 			result("two", "passed"),
 			result("three", "failed"),
 			result("four", "skipped"),
 		];
-		expect(summarize([file("a.ts", "failed", tests)], false).slice(-4)).toEqual([
-			"FAILED  lint",
+		expect(summarize([file("a.ts", "failed", tests)], false)).toEqual([
+			"FAILED  lint (1.0 s)",
+			"2.0 s in all",
 			"FAILED  a.ts > suite > one",
 			"FAILED  a.ts > suite > three",
-			"1 passed, 3 failed, 1 skipped",
+			"1 passed, 2 failed, 1 skipped; FAILED: lint",
 		]);
 	});
 
@@ -139,21 +143,14 @@ describe("the summary of a test run", () => {
 		).toEqual([
 			"FAILED  a.ts (while loading, or in a hook)",
 			"FAILED  b.ts (while loading, or in a hook)",
-			"2 passed, 2 failed, 0 skipped",
+			"1 passed, 2 failed, 0 skipped",
 		]);
 	});
 
-	test("lists a suite that is skipped for a missing program once", () => {
-		const tests = ["one", "two"].map((title) => result(title, "skipped", "Firefox [NOT RUN: not installed]"));
+	test("gives each reason for skipping once", () => {
+		const tests = ["one", "two"].map((title) => result(title, "skipped", "Firefox [NOT RUN: install Firefox]"));
 		expect(summarize([file("a.ts", "passed", tests)]).filter((line) => line.startsWith("skipped"))).toEqual([
-			"skipped a.ts > Firefox [NOT RUN: not installed]",
-		]);
-	});
-
-	test("lists the slowest files first", () => {
-		expect(summarize([file("a.ts", "passed", [], 1_000), file("b.ts", "passed", [], 12_000)]).slice(1, 3)).toEqual([
-			"   12.0 s  b.ts",
-			"    1.0 s  a.ts",
+			"skipped a.ts > Firefox [NOT RUN: install Firefox] and 1 more",
 		]);
 	});
 
@@ -184,11 +181,11 @@ test("the runner lists the files over the budget of their tier, slowest first", 
 	const files = [
 		{ path: "a.test.ts", seconds: 16 },
 		{ path: "b.test.ts", seconds: 14 },
-		{ path: "c.slow.test.ts", seconds: 59 },
+		{ path: "c.gate.test.ts", seconds: 59 },
 		{ path: "d.slow.test.ts", seconds: 61 },
 	];
 	expect(formatOverBudget({ files }).trim().split("\n")).toEqual([
-		"Files over their budget (15 s in the fast tier, 60 s in the slow tier):",
+		"Files over their budget (15 s in the fast tier, 60 s in the others):",
 		"   61.0 s  d.slow.test.ts",
 		"   16.0 s  a.test.ts",
 	]);

@@ -1,38 +1,50 @@
-/** Vitest's configuration selects the same files as test/tiers. */
+/** Vitest's configuration selects the same files as test/tiers, and `npm test` reports on them briefly. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
-import { gateFiles } from "../tiers/gate.ts";
-import { selectFiles, shardNames } from "../tiers/shards.ts";
 import { listTestFiles } from "../tiers/test-files.ts";
+import { selectFiles } from "../tiers/tiers.ts";
 import { rootDirectory } from "./files.ts";
 
 const files = listTestFiles();
 
-function listWithVitest(tier: string, shards: readonly string[]): readonly string[] {
+function listWithVitest(tiers: string | undefined): readonly string[] {
 	const vitest = join(rootDirectory, "node_modules/vitest/vitest.mjs");
 	const json = execFileSync(process.execPath, [vitest, "list", "--filesOnly", "--json"], {
 		cwd: rootDirectory,
-		env: { ...process.env, QUORATE_TIER: tier, QUORATE_SHARDS: shards.join(",") },
+		env: { ...process.env, QUORATE_TIER: tiers },
 		encoding: "utf8",
 	});
 	const listed = JSON.parse(json) as readonly { readonly file: string }[];
 	return listed.map(({ file }) => relative(rootDirectory, file).replaceAll("\\", "/")).sort();
 }
 
-test.each<[tier: string, shards: readonly string[], expected: readonly string[]]>([
-	["all", [], files.map(({ path }) => path)],
-	["all", ["hosts"], selectFiles(files, { isDeep: false, shards: ["hosts"] })],
-	["fast", [], selectFiles(files, { isDeep: false, shards: ["fast", "gate-fast"] })],
-	["slow", ["gate-browser", "gate-node"], gateFiles],
-	["deep", [], selectFiles(files, { isDeep: true, shards: [] })],
-])("the tier %s with the shards %j runs each of its files once", (tier, shards, expected) => {
-	expect(listWithVitest(tier, shards)).toEqual(expected.toSorted());
+test.each([undefined, "fast,gate,slow"])("QUORATE_TIER=%s runs every file once", (tiers) => {
+	expect(listWithVitest(tiers)).toEqual(files.map(({ path }) => path).toSorted());
 });
 
-test("an unknown shard is refused with the names of all shards", () => {
-	const args = [join(rootDirectory, "scripts/check.mjs"), "full", "--shard", "host"];
-	const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
-	expect(stderr).toBe(`There is no shard "host". The shards are: ${shardNames.join(", ")}.\n`);
-	expect(status).toBe(1);
+test.each(["fast", "gate", "deep"])("the tier %s runs each of its files once", (tier) => {
+	expect(listWithVitest(tier)).toEqual(selectFiles(files, [tier]).toSorted());
+});
+
+function npmTest(path: string): { readonly status: number | null; readonly output: string } {
+	const { status, stdout, stderr } = spawnSync(
+		process.execPath,
+		[join(rootDirectory, "scripts/check.ts"), "fast", path],
+		{
+			env: { ...process.env, INIT_CWD: rootDirectory, npm_config_deep: undefined, npm_config_timings: undefined },
+			encoding: "utf8",
+		},
+	);
+	return { status, output: stdout + stderr };
+}
+
+test("a passing run prints a few lines and one total", () => {
+	const { status, output } = npmTest("src/core/network");
+	expect(output).toMatch(/^Test files to run: \d+\n\nok +build .*\n.* s in all\n\d+ passed, 0 failed, 0 skipped\n$/);
+	expect(status).toBe(0);
+});
+
+test("a path without tests fails, and names the command for slow files", () => {
+	expect(npmTest("lint-bans.slow")).toEqual({ status: 1, output: expect.stringContaining("npm run test:full") });
 });

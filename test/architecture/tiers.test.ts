@@ -1,46 +1,63 @@
-/** The gate's list, the shards of a full run, and the files of the deep tier. */
+/** Which files and checks each test command runs. */
 import { describe, expect, test } from "vitest";
-import { takeShards } from "../../scripts/shard-option.mjs";
-import { failSkippedDesktopTests } from "../../scripts/test-report.mjs";
-import { gateFiles } from "../tiers/gate.ts";
-import { needsOtherProgram, selectFiles, shardNames } from "../tiers/shards.ts";
-import { isSlow, listTestFiles, readTestTree } from "../tiers/test-files.ts";
-import { runsUnderWine } from "../tiers/wine.ts";
+import { planTests } from "../../scripts/test-plan.ts";
+import { failSkippedDesktopTests } from "../../scripts/test-report.ts";
+import { listTestFiles, readTestTree, type TestFile, tierOf } from "../tiers/test-files.ts";
+import { selectFiles } from "../tiers/tiers.ts";
 
 const tree = readTestTree();
 const files = listTestFiles(tree);
-const paths = files.map(({ path }) => path);
-const filesOf = (...shards: readonly string[]): readonly string[] => selectFiles(files, { isDeep: false, shards });
+const needsOtherProgram = ({ loads }: TestFile): boolean => loads.has("test/support/other-programs.ts");
+
+test("a file's suffix decides its tier, whatever its folder", () => {
+	const paths = ["test/desktop/a.test.ts", "src/b.gate.test.tsx", "src/slow.gate/c.slow.test.ts"];
+	const small = listTestFiles(new Map(paths.map((path) => [path, ""])));
+	expect(["fast", "gate", "slow"].map((tier) => selectFiles(small, [tier]))).toEqual(paths.map((path) => [path]));
+});
+
+describe("the commands", () => {
+	test.each([
+		["fast", "fast", true],
+		["fast --sequence.shuffle.tests -t raft", "fast", true],
+		["fast src/core", "fast gate", false],
+		["gate", "gate", false],
+		["full", "fast gate slow", true],
+		["full --timings src/core", "fast gate slow", false],
+		["full --deep", "deep", false],
+		["full --shard 1/8", "fast gate slow", true],
+		["full --shard=2/8", "fast gate slow", false],
+	])("check.ts %s runs the tiers %s; lint and types: %s", async (line, tiers, hasStaticChecks) => {
+		const [mode = "", ...args] = line.split(" ");
+		expect(await planTests(mode, args, {})).toMatchObject({ tiers: tiers.split(" "), hasStaticChecks });
+	});
+
+	test("keep their own options from Vitest", async () => {
+		const plan = await planTests("full", ["--wine", "src", "--timings", "-t", "raft"], {});
+		const vitestArguments = ["src", "-t", "raft"];
+		expect(plan).toMatchObject({ startsWine: true, hasTimings: true, skipsByName: true, vitestArguments });
+	});
+
+	test("find an option that npm has taken, as in `npm run test:full --deep`", async () => {
+		expect((await planTests("full", [], { npm_config_deep: "true" })).tiers).toEqual(["deep"]);
+	});
+
+	test("do not start Wine again inside Wine", async () => {
+		expect((await planTests("wine", [], { npm_config_wine: "true" })).startsWine).toBe(false);
+	});
+});
 
 describe("the gate", () => {
-	test("lists existing slow files, each once", () => {
-		expect(gateFiles.toSorted()).toEqual(paths.filter((path) => isSlow(path) && gateFiles.includes(path)).toSorted());
-	});
-
-	test("has its own shards", () => {
-		expect(filesOf("gate-browser", "gate-node").toSorted()).toEqual(gateFiles.toSorted());
-	});
-
-	test("runs every fast test that `npm test` leaves out", () => {
-		expect(filesOf("fast", "gate-fast")).toEqual(paths.filter((path) => !isSlow(path)));
-		expect(filesOf("fast").filter((path) => !/^(src|test\/architecture)\//.test(path))).toEqual([
-			"test/browser/e2e/main-path.test.ts",
-			"test/hosts/released-files.test.ts",
-			"test/simulator/labs/all-labs.test.ts",
+	test("has every test that starts Electron but the Debian package's", () => {
+		const starters = files.filter(({ loads }) => loads.has("test/support/desktop/computer.ts")).map(({ path }) => path);
+		expect(starters.filter((path) => tierOf(path) !== "gate")).toEqual([
+			"test/hosts/install/debian-package.slow.test.ts",
 		]);
 	});
 
-	test("has every test that starts Electron but the Debian package's, and none of them is in the fast tier", () => {
-		const debianTest = "test/hosts/install/debian-package.slow.test.ts";
-		const starters = files.filter(({ loads }) => loads.has("test/support/desktop/computer.ts"));
-		expect(starters.map(({ path }) => path)).toEqual([...filesOf("gate-desktop"), debianTest]);
-		expect(filesOf("packages")).toContain(debianTest);
-	});
-
 	test("fails if a desktop test is skipped", () => {
-		const skipped = ["test/desktop/a.slow.test.ts > saves", "test/hosts/b.test.ts > waits"];
+		const skipped = ["test/desktop/a.gate.test.ts > saves", "test/hosts/b.test.ts > waits"];
 		expect(failSkippedDesktopTests({ passed: 1, failed: [], reasons: new Map(), skipped, files: [] })).toMatchObject({
-			failed: ["test/desktop/a.slow.test.ts > saves (skipped)"],
+			failed: ["test/desktop/a.gate.test.ts > saves (skipped)"],
 			skipped: ["test/hosts/b.test.ts > waits"],
 		});
 	});
@@ -48,54 +65,31 @@ describe("the gate", () => {
 	test("needs no program but Chromium and those of the desktop tests", () => {
 		const needy = files.filter(needsOtherProgram).map(({ path }) => path);
 		expect(needy).toContain("test/browser/e2e/engines.slow.test.ts");
-		expect(needy.filter((path) => gateFiles.includes(path) || !isSlow(path))).toEqual([]);
+		expect(needy.filter((path) => tierOf(path) !== "slow")).toEqual([]);
 	});
 });
 
 test("a slow test that starts an optional program finds it through other-programs.ts", () => {
 	const startsProgram = /\b(spawn|execFile)(Sync)?\(\s*"(capinfos|firefox|go|soffice|tshark|xmllint|xvfb-run)"/;
 	const starters = new Set([...tree].filter(([, text]) => startsProgram.test(text)).map(([path]) => path));
-	const users = files.filter(({ path, loads }) => isSlow(path) && !loads.isDisjointFrom(starters));
+	const users = files.filter(({ path, loads }) => tierOf(path) === "slow" && !loads.isDisjointFrom(starters));
 	expect(users.length).toBeGreaterThan(0);
 	expect(users.filter((file) => !needsOtherProgram(file)).map(({ path }) => path)).toEqual([]);
 });
 
-describe("the shards", () => {
-	test("have every test file exactly once", () => {
-		expect(shardNames.flatMap((name) => filesOf(name)).toSorted()).toEqual(paths.toSorted());
-	});
-
-	test("are not empty", () => {
-		expect(shardNames.filter((name) => filesOf(name).length === 0)).toEqual([]);
-	});
-
-	test("leave a new slow file outside the gate, even beside the gate's files", () => {
-		const added = listTestFiles(new Map([["test/teaching/marking/new.slow.test.ts", ""]]));
-		const shards = shardNames.filter((name) => selectFiles(added, { isDeep: false, shards: [name] }).length > 0);
-		expect(shards).toEqual(["programs-and-teaching"]);
-	});
-
-	test.each([
-		["--shard hosts src --shard=e2e -t raft", ["hosts", "e2e"], ["src", "-t", "raft"]],
-		["--shard=1/4", [], ["--shard", "1/4"]],
-		["--shard", [""], []],
-	])("are read from the arguments %s", (line, shards, vitestArguments) => {
-		expect(takeShards(line.split(" "))).toEqual({ shards, vitestArguments });
-	});
-});
-
-test("Wine runs the fast tests of the host, and others that use files or processes", () => {
+test("Wine runs the fast tests that use files or processes, and the others that ask for it", () => {
 	const small = new Map([
 		["src/core/pure.test.ts", ""],
 		["src/main/host.test.ts", ""],
-		["src/main/host.slow.test.ts", ""],
+		["src/main/host.gate.test.ts", ""],
+		["src/main/marked.gate.test.ts", "// Also runs under Wine.\n"],
 		["src/shared/reads.test.ts", 'import { readFileSync } from "node:fs";'],
 		["test/folder.ts", 'import { tmpdir } from "node:os";'],
 		["test/writes.test.ts", 'import { folder } from "./folder.ts";'],
 	]);
-	const selected = listTestFiles(small).filter(runsUnderWine);
-	expect(selected.map(({ path }) => path)).toEqual([
+	expect(selectFiles(listTestFiles(small), ["wine"])).toEqual([
 		"src/main/host.test.ts",
+		"src/main/marked.gate.test.ts",
 		"src/shared/reads.test.ts",
 		"test/writes.test.ts",
 	]);
@@ -109,14 +103,11 @@ describe("the deep tier", () => {
 			["test/indirect.slow.test.ts", 'import { run } from "./helper.ts";'],
 			["test/other.slow.test.ts", 'import type { Run } from "./helper.ts";'],
 		]);
-		expect(selectFiles(listTestFiles(small), { isDeep: true, shards: [] })).toEqual([
-			"src/direct.test.ts",
-			"test/indirect.slow.test.ts",
-		]);
+		expect(selectFiles(listTestFiles(small), ["deep"])).toEqual(["src/direct.test.ts", "test/indirect.slow.test.ts"]);
 	});
 
 	test("has the task suite", () => {
-		expect(selectFiles(files, { isDeep: true, shards: [] })).toContain("test/teaching/lessons/tasks.slow.test.ts");
+		expect(selectFiles(files, ["deep"])).toContain("test/teaching/lessons/tasks.slow.test.ts");
 	});
 
 	test("misses no file, because only depth.ts reads the tier", () => {

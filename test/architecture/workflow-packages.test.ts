@@ -49,10 +49,8 @@ test("each runner uploads its packages under its own name, which the self-tests 
 	expect(jobs["self-test"].steps.map((step) => step.with?.name)).toContain(name);
 });
 
-test("the portable folders of a release get their Node from nodejs.org", () => {
-	expect(workflow).toContain("bash .github/build-portable.sh");
-	expect(workflow).not.toContain("npm run portable");
-	expect(read(".github/build-portable.sh")).toMatch(/^npm run portable .* --node-archive /m);
+test("each runner builds the portable folder of its own system", () => {
+	expect(workflow).toMatch(/run: npm run portable -- \$\{\{ matrix\.platform \}\}-\$\{\{ matrix\.arch \}\}$/m);
 });
 
 test.each(selfTests)("the $package package for $os is uploaded, installed and started", ({ package: target }) => {

@@ -3,12 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { shardNames } from "../tiers/shards.ts";
 import { rootDirectory } from "./files.ts";
 
 interface Job {
 	readonly needs?: string | readonly string[];
-	readonly strategy?: { readonly matrix: { readonly shard?: readonly string[] } };
+	readonly strategy?: { readonly matrix: { readonly shard?: readonly number[] } };
 	readonly steps: readonly { readonly uses?: string; readonly run?: string }[];
 }
 
@@ -34,12 +33,18 @@ test("every action is known to run on Node 24", () => {
 	expect(outdated).toEqual([]);
 });
 
-test("a release waits for every shard", () => {
-	expect(jobs.full.strategy?.matrix.shard).toEqual(shardNames);
-	expect(jobs.release.needs).toContain("full");
+test("a release waits for every other job", () => {
+	expect(new Set(jobs.release.needs)).toEqual(new Set(Object.keys(jobs).filter((name) => name !== "release")));
+});
+
+test("the shards are numbered from 1, so together they have every file", () => {
+	const shards = jobs.full.strategy?.matrix.shard ?? [];
+	expect(jobs.full.strategy?.matrix).toEqual({ shard: shards.map((_, index) => index + 1) });
 });
 
 test("the full and deep tiers run through the script that installs and requires their programs", () => {
-	expect(jobs.full.steps.at(-1)?.run).toMatch(/^\.ci\/full \$\{\{ matrix\.shard \}\}$/);
-	expect(jobs.deep.steps.at(-1)?.run).toBe(".ci/full --deep");
+	expect(jobs.full.steps.at(-1)?.run).toMatch(
+		/^\.ci\/run --full --shard=\$\{\{ matrix\.shard \}\}\/\$\{\{ strategy\.job-total \}\}$/,
+	);
+	expect(jobs.deep.steps.at(-1)?.run).toBe(".ci/run --full --deep");
 });

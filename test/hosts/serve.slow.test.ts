@@ -103,13 +103,13 @@ describe("quorate serve with files", () => {
 
 describe("opening the window", () => {
 	test("with --help prints the usage and starts no server", async () => {
-		const { firstLine, ended } = await start(["scripts/start.mjs", "--help"]);
+		const { firstLine, ended } = await start(["scripts/start.ts", "--help"]);
 		expect(firstLine).toMatch(/^Usage: npm start/);
 		expect(await ended).toBe(0);
 	});
 
 	test("without a display prints a notice and the URL", async () => {
-		const { child, firstLine, errors, ended } = await start(["scripts/start.mjs"]);
+		const { child, firstLine, errors, ended } = await start(["scripts/start.ts"]);
 		expect(firstLine).toMatch(/^http:\/\/127\.0\.0\.1:/);
 		child.kill("SIGINT");
 		expect(await ended).toBe(0);

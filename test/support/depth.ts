@@ -1,6 +1,6 @@
 /**
- * `npm run test:deep` runs the same test files as the other tiers, with every seed and case. Without it, a test takes a
- * sample that still covers each behaviour.
+ * `npm run test:full -- --deep` runs the same test files as the other tiers, with every seed and case. Without it, a
+ * test takes a sample that still covers each behaviour.
  */
 export const isDeep = process.env.QUORATE_TIER === "deep";
 

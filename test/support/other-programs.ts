@@ -1,7 +1,6 @@
 /**
  * Programs that only some slow tests need: Firefox, WebKit, Go, LibreOffice, Wireshark and xmllint. Such a test is
- * skipped without its program. A file that imports this module belongs to the shard `other-programs`, and cannot be in
- * the gate.
+ * skipped without its program. A file that imports this module must be in the slow tier.
  */
 import { spawnSync } from "node:child_process";
 

@@ -7,11 +7,13 @@ export interface TestFile {
 	readonly path: string;
 	/** The file itself, and the paths that it imports, directly or through other files of the tests. */
 	readonly loads: ReadonlySet<string>;
-	/** What the file itself imports, as written. */
-	readonly specifiers: readonly string[];
+	readonly text: string;
 }
 
-export const isSlow = (path: string): boolean => /\.(gate|slow)\.test\./.test(path);
+export function tierOf(path: string): "fast" | "gate" | "slow" {
+	if (path.includes(".gate.test.")) return "gate";
+	return path.includes(".slow.test.") ? "slow" : "fast";
+}
 
 /** The tests and their helpers. The product's code imports neither. */
 export function readTestTree(): FileTree {
@@ -32,6 +34,6 @@ export function listTestFiles(tree: FileTree = readTestTree()): readonly TestFil
 	return testPaths.map((path) => {
 		const loads = new Set([path]);
 		for (const file of loads) for (const imported of importedPaths.get(file) ?? []) loads.add(imported);
-		return { path, loads, specifiers: importsOf(tree.get(path) ?? "") };
+		return { path, loads, text: tree.get(path) ?? "" };
 	});
 }

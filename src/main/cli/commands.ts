@@ -27,7 +27,6 @@ const loaders = new Map<string, () => Promise<AddCommand>>([
 	["mark", async () => (await import("./marking/assignment-program.ts")).addMarkCommand],
 	["serve", async () => (await import("./serve-command.ts")).addServeCommand],
 	["coupling", async () => (await import("./coupling-command.ts")).addCouplingCommand],
-	["bench", async () => (await import("./bench-command.ts")).addBenchCommand],
 ]);
 
 /** Loads the command that the arguments name. The help, and the suggestion for an unknown name, need all of them. */

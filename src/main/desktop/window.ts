@@ -79,7 +79,7 @@ function whenLoaded(window: BrowserWindow): Promise<void> {
 	});
 }
 
-/** `npm start` opens a browser instead unless this file appears in time; see scripts/electron.mjs. */
+/** `npm start` opens a browser instead unless this file appears in time; see scripts/electron.ts. */
 async function reportShown(): Promise<void> {
 	const path = process.env.QUORATE_SHOWN_FILE;
 	delete process.env.QUORATE_SHOWN_FILE;

@@ -1,4 +1,4 @@
-/** The fast tier's only browser test: the main job from end to end. The `*.slow.test.ts` files cover the details. */
+/** The fast tier's only browser test: the main job from end to end. The other tiers cover the details. */
 
 import { test } from "vitest";
 import { browserSkipReason } from "../../support/browser/browser.ts";

@@ -160,7 +160,7 @@ function spawnInGroup(command: readonly string[], env: NodeJS.ProcessEnv = {}): 
 	};
 }
 
-const startCommand = [process.execPath, join(rootDirectory, "scripts/start.mjs")];
+const startCommand = [process.execPath, join(rootDirectory, "scripts/start.ts")];
 describe("with Electron installed", () => {
 	test("Electron receives the application path and the file arguments, and Ctrl-C ends all its processes", async () => {
 		// The shell would miss a signal that arrives during exec.

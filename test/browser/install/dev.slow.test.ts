@@ -26,7 +26,7 @@ beforeAll(async () => {
 	// The copies are newer than the build, which would otherwise be repeated.
 	writeFileSync(stampPathOf(checkout.path), JSON.stringify({ fingerprint: sourceFingerprint(checkout.path) }));
 	const env = { ...process.env, NODE_ENV: undefined, QUORATE_LIBRARY: checkout.file("library") };
-	server = spawn(process.execPath, ["scripts/dev.mjs", "--no-open"], { cwd: checkout.path, env });
+	server = spawn(process.execPath, ["scripts/dev.ts", "--no-open"], { cwd: checkout.path, env });
 	const url = await new Promise<string>((resolve, reject) => {
 		let output = "";
 		for (const stream of [server.stdout, server.stderr])

@@ -20,10 +20,9 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { buildManual } from "../../../scripts/manual.ts";
 import { portableContents, portableSystems } from "../../../scripts/portable/contents.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { writeLinuxNodeArchive } from "../../hosts/install/fake-node.ts";
+import { writeLinuxNodeArchive } from "../../hosts/install/node-archives.ts";
 import { runAsUser, serveAsUser } from "../../hosts/install/user-environment.ts";
 import { openBrowser } from "../../support/browser/browser.ts";
-import { isDeep } from "../../support/depth.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-portable-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -102,8 +101,7 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 		for (const path of [folder, home, tools]) mkdirSync(path);
 		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"])
 			symlinkSync(join("/bin", name), join(tools, name));
-		// Only the deep tier downloads a real Node, from npm.
-		const archive = isDeep ? [] : ["--node-archive", writeLinuxNodeArchive(root)];
+		const archive = ["--node-archive", writeLinuxNodeArchive(root)];
 		const args = ["scripts/portable/make.ts", "linux-x64", "--output", root, ...archive];
 		const zip = runAsUser(rootDirectory, process.execPath, args).trim();
 		runAsUser(folder, "unzip", ["-q", zip]);

@@ -140,7 +140,7 @@ describe("help", () => {
 		const [bare, help] = await Promise.all([quorate([]), quorate(["--help"])]);
 		for (const { code, out } of [bare, help]) {
 			expect(code).toBe(0);
-			for (const command of ["labs", "run", "replay", "verify", "info", "export", "bench"])
+			for (const command of ["labs", "run", "replay", "verify", "info", "export"])
 				expect(out).toMatch(new RegExp(`^ {2}${command}\\b`, "m"));
 			expect(out).toContain("Exit codes:\n  0   done");
 		}

@@ -114,7 +114,7 @@ test.each(lines)("quorate %s shows the text without its control characters", asy
 
 test("the list has every command, except the two that read no file", async () => {
 	const commands = new Set(lines.map((line) => line.split(" ")[0]));
-	expect([...commands.union(new Set(["coupling", "bench"]))].filter((name) => name !== "@")).toHaveLength(
+	expect([...commands.union(new Set(["coupling"]))].filter((name) => name !== "@")).toHaveLength(
 		(await loadCommands([])).length,
 	);
 });

@@ -1,6 +1,6 @@
 /**
  * The Debian package that `npm run package` builds, with a script in place of fpm. Installing it changes the computer,
- * so that test runs only under `.ci/full`.
+ * so that test runs only under `.ci/run --full`.
  */
 import { execFile } from "node:child_process";
 import { existsSync, lstatSync, readFileSync } from "node:fs";
@@ -62,7 +62,7 @@ describe.runIf(hasDpkg)(`the Debian package${hasDpkg ? "" : " [NOT RUN: it needs
 	});
 
 	const title = "installs with its dependencies, passes the self-test for an ordinary user, and is removed completely";
-	test.runIf(mayInstall)(mayInstall ? title : `${title} [NOT RUN: only .ci/full installs it]`, async () => {
+	test.runIf(mayInstall)(mayInstall ? title : `${title} [NOT RUN: only .ci/run --full installs it]`, async () => {
 		expect(listInstalledPaths(), "Quorate is installed already, and this test would remove it").toEqual([]);
 		onTestFinished(async () => {
 			if (listInstalledPaths().length > 0) await aptGet("purge", "quorate");

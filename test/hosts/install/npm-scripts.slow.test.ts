@@ -42,7 +42,7 @@ function spawnedPids(): readonly string[] {
 const scripts = {
 	"npm start": { args: ["start"], readyText: "http://" },
 	"npm run quorate -- serve": { args: ["run", "-s", "quorate", "--", "serve", "--no-open"], readyText: "http://" },
-	"npm test": { args: ["test", "--", "src/core/network"], readyText: "RUN" },
+	"npm test": { args: ["test", "--", "src/core/network"], readyText: "Test files to run" },
 } as const;
 
 /** A terminal sends Ctrl-C to the whole process group; a script or the OS signals only npm. */

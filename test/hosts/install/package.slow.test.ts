@@ -164,8 +164,7 @@ function environmentWith(npm: string): NodeJS.ProcessEnv {
 	if (npm === "installed") return { ...env, npm_config_allow_git: "none" };
 	const folder = emptyFolder(npm);
 	install(folder, npm);
-	// npm 12 needs a newer Node than the computer may have.
-	return { ...env, PATH: [join(folder, "node_modules/.bin"), dirname(process.execPath), env.PATH].join(":") };
+	return { ...env, PATH: [join(folder, "node_modules/.bin"), env.PATH].join(":") };
 }
 
 test.each(sample(["installed", "npm@10", "npm@11", "npm@12"], ["installed"]))(

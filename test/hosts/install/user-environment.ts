@@ -1,6 +1,5 @@
 /** Runs programs as an end user would, without the environment that npm sets up for this checkout. */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
-import { cacheDirectory } from "../../../scripts/get-node/cache.mjs";
 
 /**
  * The user's own npm settings. All other `npm_*` variables describe this checkout and must not leak into other
@@ -8,12 +7,10 @@ import { cacheDirectory } from "../../../scripts/get-node/cache.mjs";
  */
 const userNpmSettings = /^npm_config_(registry|cafile|cache|userconfig|globalconfig)$/i;
 
-/** Has the computer's own Node. If that is too old, Quorate finds the pinned one that `npm ci` has cached. */
 export function userEnvironment(): NodeJS.ProcessEnv {
 	const path = (process.env.PATH ?? "")
 		.split(":")
-		.filter((folder) => !folder.includes("node_modules") && !folder.includes("node-gyp-bin"))
-		.filter((folder) => !folder.startsWith(cacheDirectory()));
+		.filter((folder) => !folder.includes("node_modules") && !folder.includes("node-gyp-bin"));
 	const entries = Object.entries(process.env).filter(
 		([name]) =>
 			name !== "INIT_CWD" && name !== "NODE_COMPILE_CACHE" && (!/^npm_/i.test(name) || userNpmSettings.test(name)),

@@ -37,7 +37,7 @@ export function reportDisagreements(
 	return [
 		`${one.lab}, seed ${one.seed}: ${failures.length} of ${selected.length} cases have a false account`,
 		...failures.flatMap(({ one, lines }) => lines.map((line) => `  [${titleOf(one)}] ${line}`)),
-		`Repeat the first: ${selection} npm run test:deep -- health/matrix -t "^${one.lab} .* ${one.seed}$"`,
+		`Repeat the first: ${selection} npm run test:full -- --deep health/matrix -t "^${one.lab} .* ${one.seed}$"`,
 		`Watch it: ${commandLineOf(one)}`,
 	].join("\n");
 }

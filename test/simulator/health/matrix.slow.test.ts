@@ -16,7 +16,7 @@ test.each(runs)(
 	"%s has a true account and true stories under each fault, with seed %i",
 	{ timeout: 900_000 },
 	(lab, seed) => {
-		const repeat = `QUORATE_SEEDS=${seed} npm run test:deep -- health/matrix -t "^${lab} .* ${seed}$"`;
+		const repeat = `QUORATE_SEEDS=${seed} npm run test:full -- --deep health/matrix -t "^${lab} .* ${seed}$"`;
 		const report = reportAccountsAndStories(casesOf(lab, isDeep ? "all" : "roles", seed), repeat);
 		expect(report === "", report).toBe(true);
 	},

@@ -6,6 +6,6 @@ import { reportAccountsAndStories } from "../story/story-cases.ts";
 import { casesOf } from "./matrix-cases.ts";
 
 test.each(labIds)("%s has a true account and true stories under each kind of fault", (lab) => {
-	const report = reportAccountsAndStories(casesOf(lab, "sample"), `npm run test:slow -- health/sample -t "^${lab} "`);
+	const report = reportAccountsAndStories(casesOf(lab, "sample"), `npm test -- health/sample -t "^${lab} "`);
 	expect(report === "", report).toBe(true);
 });

@@ -1,5 +1,6 @@
 /**
- * Roles, durations, repetitions and triggers on the real kernel. determinism.gate.test.ts covers windows, steps and replays.
+ * Roles, durations, repetitions and triggers on the real kernel. determinism.gate.test.ts covers windows, steps
+ * and replays.
  */
 import { describe, expect, test } from "vitest";
 import { ClockHistory } from "../../../src/core/clock-history.ts";

@@ -1,4 +1,4 @@
-/** Complements lessons.gate.test.ts with the lessons that take too long for the fast tier. */
+/** Complements lessons.gate.test.ts with the lessons that take too long for the gate. */
 import { expect, test } from "vitest";
 import { filledLesson } from "../../support/teaching/filled-lessons.ts";
 import { slowLessons } from "../../support/teaching/lesson-ids.ts";

@@ -20,6 +20,6 @@ const seeds = first === undefined ? [...sample] : seedsFrom(first, last);
 test.each(seeds)("every number of the generated lab %i is true", async (seed) => {
 	const lab = generateLab(seed);
 	const problems = await checkLab(lab);
-	const command = `QUORATE_CASE=${seed} npm run test:slow -- numbers/generated-labs`;
+	const command = `QUORATE_CASE=${seed} npm test -- numbers/generated-labs`;
 	expect(problems, `Seed ${seed} (${lab.parts.join(", ")}). Repeat it: ${command}\n${lab.text}`).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Continues faults.gate.test.ts with more seeds, and shows that these runs exercise every invariant and every fault. */
+/** Continues faults.gate.test.ts with more seeds, and shows that they exercise every invariant and every fault. */
 import { beforeAll, expect, test } from "vitest";
 import type { InvariantResult } from "../../../src/core/invariants.ts";
 import { registry } from "../../../src/os/registry.ts";

@@ -1,6 +1,7 @@
+// Also runs under Wine.
 /**
  * Golden tests for the Raft scripts in test/simulator/scenarios/raft, which hold actions and expected results.
- * `UPDATE_GOLDEN=1 vitest run test/simulator/services/raft-scenarios.gate.test.ts` regenerates them; review the diff before
+ * `UPDATE_GOLDEN=1 npm test raft-scenarios` regenerates them; review the diff before
  * committing.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";

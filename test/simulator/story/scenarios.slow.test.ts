@@ -22,9 +22,10 @@ describe.each(labIds.filter((lab) => isDeep || sampleByLab[lab]?.length !== 0))(
 		"%s has true stories",
 		{ timeout: 300_000 },
 		([title, one]) => {
-			const report = reportFalseStories(one, `npm run test:deep -- story/scenarios -t "^${lab} > ${title} "`).join(
-				"\n",
-			);
+			const report = reportFalseStories(
+				one,
+				`npm run test:full -- --deep story/scenarios -t "^${lab} > ${title} "`,
+			).join("\n");
 			expect(report === "", report).toBe(true);
 		},
 	);

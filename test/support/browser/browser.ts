@@ -1,6 +1,6 @@
 /** Launches the installed Chromium for tests. Pages see the locale of a system with none configured, as in containers. */
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
-import { findBrowser, installBrowserAdvice } from "../../../scripts/find-browser.mjs";
+import { findBrowser, installBrowserAdvice } from "../../../scripts/find-browser.ts";
 
 const executablePath = findBrowser();
 

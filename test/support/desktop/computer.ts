@@ -7,7 +7,7 @@ import { chownSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from "node:fs
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { findElectronBinary } from "../../../scripts/electron.mjs";
+import { findElectronBinary } from "../../../scripts/electron.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 import { DesktopApp, type ElectronApi } from "./desktop-app.ts";
@@ -35,7 +35,7 @@ const nobodyId = 65_534;
 /** @throws Error without Electron, because desktop tests are never skipped */
 export function requireElectron(): string {
 	const executable = findElectronBinary();
-	if (executable === null) throw new Error('Electron is not installed. See "Desktop tests" in CONTRIBUTING.md.');
+	if (executable === null) throw new Error("Electron is not installed. See docs/development/testing.md#desktop-tests");
 	return executable;
 }
 

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
 export function setup(): void {
-	const script = fileURLToPath(new URL("../../../scripts/build.mjs", import.meta.url));
+	const script = fileURLToPath(new URL("../../../scripts/build.ts", import.meta.url));
 	const { status, stderr } = spawnSync(process.execPath, [script, "--if-stale", "--without-page"], {
 		encoding: "utf8",
 	});

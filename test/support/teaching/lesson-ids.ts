@@ -6,7 +6,7 @@ const isExerciseId = (id: string): boolean => /^(exercise|design)-/.test(id);
 export const pathLessonIds = (): readonly string[] => lessonIds().filter((id) => !isExerciseId(id));
 export const exerciseIds = (): readonly string[] => lessonIds().filter(isExerciseId);
 
-/** Together they have every kind of block in the path's lessons, which lessons.test.ts checks. */
+/** Together they have every kind of block in the path's lessons, which lessons.gate.test.ts checks. */
 export const lessonsWithEveryBlock: readonly string[] = [
 	"clock-sync",
 	"consistency-by-hand",
@@ -18,7 +18,7 @@ export const lessonsWithEveryBlock: readonly string[] = [
 
 /**
  * Their required parts and the extra parts of `lessonsWithNewExtras` have every kind of block and every drawing in the
- * path's lessons, which lessons.test.ts checks.
+ * path's lessons, which lessons.gate.test.ts checks.
  */
 export const lessonsWithEveryDrawing: readonly string[] = [
 	"bring-the-work",

@@ -1,5 +1,6 @@
 /**
- * Every task has test cases, which tasks.slow.test.ts runs. test/simulator/labs/lessons.gate.test.ts tries its own solution.
+ * Every task has test cases, which tasks.slow.test.ts runs. test/simulator/labs/lessons.gate.test.ts tries
+ * its own solution.
  */
 
 import { describe, expect, test } from "vitest";

@@ -4,7 +4,6 @@
  * Options: --if-stale (skip when out/ is current), --if-possible (skip when the build tools are not installed, as after
  * `npm ci --omit=dev`), --without-page (leave out quorate.html, which takes as long as the rest), --verbose.
  */
-import "./needed-node.mjs";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, unlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -20,7 +19,8 @@ import {
 	sourceFingerprint,
 	stampPathOf,
 } from "./build-state.mjs";
-import { writeNotices } from "./third-party-notices.mjs";
+import { writeNotices } from "./third-party-notices.ts";
+import { isAlive } from "./under-npm.mjs";
 
 const options = new Set(process.argv.slice(2));
 const lockPath = join(outDirectory, ".building");
@@ -29,25 +29,15 @@ const pollMs = 50;
 /** A build takes seconds, so an older lock is stale even if its pid has been reused. */
 const lockAgeMsMax = 120_000;
 
-/** @param {number} pid */
-function isAlive(pid) {
-	try {
-		process.kill(pid, 0);
-		return true;
-	} catch {
-		return false; // no such process
-	}
-}
-
 /** Waits for the build lock, breaking it if its owner has died. */
-async function acquireLock() {
+async function acquireLock(): Promise<void> {
 	mkdirSync(outDirectory, { recursive: true });
 	for (;;) {
 		try {
 			writeFileSync(lockPath, String(process.pid), { flag: "wx" });
 			return;
 		} catch (error) {
-			if (/** @type {NodeJS.ErrnoException} */ (error).code !== "EEXIST") throw error;
+			if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
 		}
 		await sleep(pollMs);
 		try {
@@ -60,15 +50,14 @@ async function acquireLock() {
 	}
 }
 
-/** @param {string} directory */
-function filesUnder(directory) {
+function filesUnder(directory: string): readonly string[] {
 	return readdirSync(directory, { recursive: true, withFileTypes: true })
 		.filter((entry) => entry.isFile())
 		.map((entry) => relative(directory, join(entry.parentPath, entry.name)));
 }
 
 /** Moves the staged files into out/, then deletes outputs that the build no longer produces. */
-function publish() {
+function publish(): void {
 	const built = filesUnder(stagingDirectory);
 	for (const path of built) {
 		mkdirSync(dirname(join(outDirectory, path)), { recursive: true });
@@ -82,12 +71,12 @@ function publish() {
 }
 
 /** Removes the staging directories of killed builds. Requires the lock. */
-function removeAbandonedStaging() {
+function removeAbandonedStaging(): void {
 	for (const name of readdirSync(outDirectory))
 		if (name.startsWith(".next-")) rmSync(join(outDirectory, name), { recursive: true, force: true });
 }
 
-async function buildIntoOut() {
+async function buildIntoOut(): Promise<void> {
 	removeAbandonedStaging();
 	const { build } = await import("electron-vite");
 	const fingerprint = sourceFingerprint();
@@ -100,7 +89,7 @@ async function buildIntoOut() {
 	writeFileSync(stampPathOf(), `${JSON.stringify({ fingerprint })}\n`);
 }
 
-async function buildPage() {
+async function buildPage(): Promise<void> {
 	const { packPage } = await import("./one-file/pack.ts");
 	const stagedPath = join(stagingDirectory, "quorate.html");
 	mkdirSync(stagingDirectory, { recursive: true });
@@ -108,10 +97,10 @@ async function buildPage() {
 	renameSync(stagedPath, pageFile);
 }
 
-const needsBuild = () => !options.has("--if-stale") || !isBuildFresh();
-const needsPage = () => !options.has("--without-page") && !isPageFresh();
+const needsBuild = (): boolean => !options.has("--if-stale") || !isBuildFresh();
+const needsPage = (): boolean => !options.has("--without-page") && !isPageFresh();
 
-async function main() {
+async function main(): Promise<void> {
 	process.chdir(rootDirectory);
 	// Under Vitest, Vite would otherwise bundle the development build of React.
 	process.env.NODE_ENV = "production";
@@ -135,7 +124,7 @@ async function main() {
 	}
 }
 
-main().catch((error) => {
+main().catch((error: Error) => {
 	process.stderr.write(`quorate: the build failed: ${error.message}\n`);
 	process.exitCode = 1;
 });

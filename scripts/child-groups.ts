@@ -1,23 +1,19 @@
 /**
  * Spawns children in their own process groups, and kills each group when this process receives a termination signal.
  */
-import { spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from "node:child_process";
 
-const signals = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
+const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 const exitInterrupted = 130;
 /** Grace period before SIGKILL. */
 const gracePeriodMs = 5_000;
 
 const isWindows = process.platform === "win32";
 
-/** @type {Map<import("node:child_process").ChildProcess, NodeJS.Signals>} live children and the signal that stops each */
-const running = new Map();
+/** The live children, and the signal that stops each. */
+const running = new Map<ChildProcess, NodeJS.Signals>();
 
-/**
- * @param {import("node:child_process").ChildProcess} child
- * @param {NodeJS.Signals} signal
- */
-function killGroup({ pid }, signal) {
+function killGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
 	if (pid === undefined) return;
 	// Windows has no process groups; `taskkill /T` kills the process tree.
 	if (isWindows) spawnSync("taskkill", ["/pid", String(pid), "/T", "/F"], { stdio: "ignore" });
@@ -30,7 +26,7 @@ function killGroup({ pid }, signal) {
 	}
 }
 
-function killAllAndExit() {
+function killAllAndExit(): void {
 	for (const [child, killSignal] of running) killGroup(child, killSignal);
 	setTimeout(() => {
 		for (const child of running.keys()) killGroup(child, "SIGKILL");
@@ -45,12 +41,14 @@ function killAllAndExit() {
 
 /**
  * Like `spawn`, in a new process group.
- * @param {string} program
- * @param {readonly string[]} args
- * @param {import("node:child_process").SpawnOptions} options
- * @param {NodeJS.Signals} [killSignal] `SIGKILL` for a program that needs no cleanup
+ * @param killSignal `SIGKILL` for a program that needs no cleanup
  */
-export function spawnGroup(program, args, options, killSignal = "SIGTERM") {
+export function spawnGroup(
+	program: string,
+	args: readonly string[],
+	options: SpawnOptions,
+	killSignal: NodeJS.Signals,
+): ChildProcess {
 	if (running.size === 0) for (const signal of signals) process.once(signal, killAllAndExit);
 	const child = spawn(program, args, { ...options, detached: !isWindows });
 	running.set(child, killSignal);

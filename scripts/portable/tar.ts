@@ -1,28 +1,23 @@
-/** Reads a gzipped tar archive. It uses no library, because an installed package has only the database. */
+/** Reads a gzipped tar archive. */
 import { gunzipSync } from "node:zlib";
 
 const blockBytes = 512;
 /** Byte ranges in a ustar header. Longer names use extensions, which no file that we read needs. */
 const headerFields = { name: { from: 0, to: 100 }, size: { from: 124, to: 136 } };
 
-/**
- * @param {Buffer} header
- * @param {keyof typeof headerFields} field
- */
-function readField(header, field) {
+function readField(header: Buffer, field: keyof typeof headerFields): string {
 	const { from, to } = headerFields[field];
 	const [text = ""] = header.toString("utf8", from, to).split("\0");
 	return text;
 }
 
 /**
- * @param {Uint8Array} archive
- * @returns {ReadonlyMap<string, Buffer>} the contents of each entry, by its path
- * @throws {Error} if the archive is damaged
+ * @returns the contents of each entry, by its path
+ * @throws Error if the archive is damaged
  */
-export function readTarball(archive) {
+export function readTarball(archive: Uint8Array): ReadonlyMap<string, Buffer> {
 	const tar = gunzipSync(archive);
-	const entries = new Map();
+	const entries = new Map<string, Buffer>();
 	let offset = 0;
 	// A block of zeros ends the archive.
 	while (offset < tar.length && tar[offset] !== 0) {

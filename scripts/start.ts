@@ -2,11 +2,10 @@
  * Opens the window in Electron if possible, otherwise in a browser, printing the reason. Arguments (session files) are
  * passed on. Ctrl-C stops every process.
  */
-import "./needed-node.mjs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { outDirectory } from "./build-state.mjs";
-import { electronBinary, exitInterrupted, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
+import { electronBinary, exitInterrupted, hasDisplay, runDesktop, wasInterrupted } from "./electron.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
 import { exitWithNpm, restoreWorkingDirectory } from "./under-npm.mjs";
 
@@ -24,14 +23,14 @@ const args = process.argv
 	.slice(2)
 	.map((arg) => (!/^(-|file:)/i.test(arg) && arg.toLowerCase().endsWith(".quorate") ? resolve(arg) : arg));
 
-/** @param {string} reason empty if the web host prints the reason itself */
-async function openInBrowser(reason) {
+/** @param reason empty if the web host prints the reason itself */
+async function openInBrowser(reason: string): Promise<void> {
 	if (reason !== "") process.stderr.write(`quorate: ${reason}, so the window opens in a browser\n`);
 	process.argv.splice(2, Infinity, ...args);
 	await import(pathToFileURL(join(outDirectory, "main", "web.js")).href);
 }
 
-async function main() {
+async function main(): Promise<void> {
 	if (args.includes("--help") || args.includes("-h")) {
 		process.stdout.write(usage);
 		return;

@@ -9,8 +9,8 @@ const programNames = ["chromium-headless-shell", "chromium", "chromium-browser",
 const macPaths = ["Google Chrome", "Chromium"].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`);
 const windowsPaths = ["Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe"];
 
-/** @returns {string | undefined} the path of the executable */
-export function findBrowser() {
+/** @returns the path of the executable */
+export function findBrowser(): string | undefined {
 	const { env } = process;
 	const pathFolders = (env.PATH ?? "").split(delimiter).filter((folder) => folder !== "");
 	const windowsFolders = [env.PROGRAMFILES, env["PROGRAMFILES(X86)"], env.LOCALAPPDATA].filter(

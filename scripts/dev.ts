@@ -2,9 +2,8 @@
  * `npm run dev`: opens the window with hot reload of src/renderer, in Electron if it can run here, else in a browser.
  * Options: --browser (skip Electron), --no-open (only print the address).
  */
-import "./needed-node.mjs";
 import { parseArgs } from "node:util";
-import { electronBinary, hasDisplay, runDesktop, wasInterrupted } from "./electron.mjs";
+import { electronBinary, hasDisplay, runDesktop, wasInterrupted } from "./electron.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
 import { exitWithNpm } from "./under-npm.mjs";
 
@@ -17,11 +16,11 @@ const { values: options } = parseArgs({
 exitWithNpm();
 // The main process and its threads run from out/.
 if (!ensureBuilt()) process.exit(exitInternal);
-// Imported late, so that an old Node or missing packages are reported first.
+// Imported late, so that missing packages are reported first.
 const { serveToBrowser, startDevServer } = await import("./dev-server.ts");
 
-/** @returns {Promise<boolean>} false if Electron cannot run here */
-async function runInElectron() {
+/** @returns false if Electron cannot run here */
+async function runInElectron(): Promise<boolean> {
 	const program = hasDisplay() ? await electronBinary() : null;
 	if (program === null) return false;
 	const server = await startDevServer();

@@ -1,5 +1,5 @@
 /** Fails unless a browser is installed. CI runs it first, because `npm test` would skip its browser test. */
-import { findBrowser, installBrowserAdvice } from "./find-browser.mjs";
+import { findBrowser, installBrowserAdvice } from "./find-browser.ts";
 
 const browser = findBrowser();
 if (browser === undefined) {

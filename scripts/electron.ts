@@ -1,18 +1,19 @@
 /** Locates, downloads and runs the Electron binary. Falling back to a browser is the caller's job. */
-import { spawn } from "node:child_process";
+import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { rootDirectory } from "./build-state.mjs";
-import { fetchElectron } from "./fetch-electron.mjs";
+import { proxyVariables } from "./proxy.ts";
 
-const signals = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
+const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 /** How long Electron may take to show its window. QUORATE_WINDOW_SECONDS overrides it. */
 const windowSecondsDefault = 30;
+/** Enough for a slow line. Node gives up much sooner on a server that does not answer. */
+const downloadTimeoutMs = 30 * 60_000;
 
-/** @returns {boolean} whether a window can be shown here */
-export function hasDisplay() {
+export function hasDisplay(): boolean {
 	return (
 		process.platform === "win32" ||
 		process.platform === "darwin" ||
@@ -21,16 +22,18 @@ export function hasDisplay() {
 }
 
 /** Path of the binary inside Electron's dist folder, by platform. */
-const binaryNames = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
+const binaryNames: { readonly [platform: string]: string } = {
+	darwin: "Electron.app/Contents/MacOS/Electron",
+	win32: "electron.exe",
+};
 
 /**
- * @param {string} folder root of the `electron` package
- * @returns {string | null} path of the binary, if installed
+ * @param folder root of the `electron` package
+ * @returns path of the binary, if installed
  */
-function installedBinary(folder) {
+function installedBinary(folder: string): string | null {
 	const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH;
-	const name =
-		process.platform in binaryNames ? binaryNames[/** @type {"darwin" | "win32"} */ (process.platform)] : "electron";
+	const name = binaryNames[process.platform] ?? "electron";
 	const pathFile = join(folder, "path.txt");
 	const program = overrideFolder
 		? join(overrideFolder, name)
@@ -40,8 +43,8 @@ function installedBinary(folder) {
 	return program !== null && existsSync(program) ? program : null;
 }
 
-/** @returns {string | null} root of the `electron` package; null without the development dependencies */
-function findPackageFolder() {
+/** @returns root of the `electron` package; null without the development dependencies */
+function findPackageFolder(): string | null {
 	try {
 		return dirname(createRequire(import.meta.url).resolve("electron/package.json"));
 	} catch {
@@ -49,8 +52,8 @@ function findPackageFolder() {
 	}
 }
 
-/** @returns {string | null} path of the Electron binary, if it needs no download */
-export function findElectronBinary() {
+/** @returns path of the Electron binary, if it needs no download */
+export function findElectronBinary(): string | null {
 	const folder = findPackageFolder();
 	return folder === null ? null : installedBinary(folder);
 }
@@ -61,23 +64,22 @@ export const exitInterrupted = 130;
 /** Set by the first termination signal; nothing new is started afterwards. */
 let isInterrupted = false;
 
-/** @returns {boolean} whether a termination signal was received */
-export const wasInterrupted = () => isInterrupted;
+export const wasInterrupted = (): boolean => isInterrupted;
 
 /**
  * Runs a child process and forwards termination signals to it.
- * @param {string} program
- * @param {readonly string[]} args
- * @param {import("node:child_process").SpawnOptions} options
- * @param {(child: import("node:child_process").ChildProcess, signal: NodeJS.Signals) => void} [requestQuit]
- * @returns {Promise<number | null>} the exit code; -1 if the spawn failed
+ * @returns the exit code; -1 if the spawn failed
  */
-function runChild(program, args, options, requestQuit = (child, signal) => void child.kill(signal)) {
+function runChild(
+	program: string,
+	args: readonly string[],
+	options: SpawnOptions,
+	requestQuit = (child: ChildProcess, signal: NodeJS.Signals): void => void child.kill(signal),
+): Promise<number | null> {
 	const child = spawn(program, args, options);
 	child.stdout?.pipe(process.stdout);
 	child.stderr?.pipe(process.stderr);
-	/** @param {NodeJS.Signals} signal */
-	const forwardSignal = (signal) => {
+	const forwardSignal = (signal: NodeJS.Signals): void => {
 		isInterrupted = true;
 		requestQuit(child, signal);
 	};
@@ -88,8 +90,7 @@ function runChild(program, args, options, requestQuit = (child, signal) => void 
 		if (signal === "SIGINT" || code === exitInterrupted) isInterrupted = true;
 	});
 	return new Promise((resolve) => {
-		/** @param {number | null} code */
-		const finish = (code) => {
+		const finish = (code: number | null): void => {
 			for (const signal of signals) process.off(signal, forwardSignal);
 			resolve(code);
 		};
@@ -99,27 +100,19 @@ function runChild(program, args, options, requestQuit = (child, signal) => void 
 	});
 }
 
-/** @returns {Promise<string | null>} path of the Electron binary, downloaded if necessary; null if unavailable */
-export async function electronBinary() {
+/** @returns path of the Electron binary, downloaded if necessary; null if unavailable */
+export async function electronBinary(): Promise<string | null> {
 	const folder = findPackageFolder();
 	if (folder === null) return null;
 	const program = installedBinary(folder);
 	if (program !== null || process.env.ELECTRON_SKIP_BINARY_DOWNLOAD) return program;
 	process.stderr.write("quorate: fetching Electron's program; ELECTRON_SKIP_BINARY_DOWNLOAD=1 does without it\n");
-	const interrupted = new AbortController();
-	const interrupt = () => {
-		isInterrupted = true;
-		interrupted.abort();
-	};
-	for (const signal of signals) process.on(signal, interrupt);
-	const failureReason = await fetchElectron(folder, { signal: interrupted.signal });
-	for (const signal of signals) process.off(signal, interrupt);
-	if (isInterrupted) return null;
-	if (failureReason !== null) {
-		process.stderr.write(`quorate: ${failureReason}\n`);
-		return null;
-	}
-	await runChild(process.execPath, [join(folder, "install.js")], { stdio: ["ignore", "ignore", "inherit"] });
+	// The installer prints an error's stack, which without frames is one line.
+	await runChild(process.execPath, ["--stack-trace-limit=0", join(folder, "install.js")], {
+		stdio: ["ignore", "ignore", "inherit"],
+		env: { ...process.env, ...proxyVariables() },
+		timeout: downloadTimeoutMs,
+	});
 	return installedBinary(folder);
 }
 
@@ -129,11 +122,11 @@ const quitFlag = "--end-quorate";
 /**
  * Platform-specific way to spawn and quit the desktop app. On Windows `kill` terminates at once and Ctrl-C reaches
  * every process of the console, so the app is detached from the console and a second instance asks it to quit.
- * @param {NodeJS.Platform} platform
- * @param {string} program
- * @returns {{ readonly options: import("node:child_process").SpawnOptions, readonly requestQuit?: () => void }}
  */
-export function desktopLaunchConfig(platform, program) {
+export function desktopLaunchConfig(
+	platform: NodeJS.Platform,
+	program: string,
+): { readonly options: SpawnOptions; readonly requestQuit?: () => void } {
 	// Electron-based editors set this variable, which would start Electron as plain Node.
 	const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
 	if (platform !== "win32") return { options: { stdio: "inherit", env } };
@@ -149,11 +142,10 @@ export function desktopLaunchConfig(platform, program) {
 }
 
 /**
- * @param {string} program
- * @param {readonly string[]} args passed to the app
- * @returns {Promise<string | null>} why the app showed no window; null if it did, or was not meant to
+ * @param args passed to the app
+ * @returns why the app showed no window; null if it did, or was not meant to
  */
-export async function runDesktop(program, args) {
+export async function runDesktop(program: string, args: readonly string[]): Promise<string | null> {
 	const { QUORATE_WINDOW_SECONDS: givenSeconds = "" } = process.env;
 	const limitSeconds = /^[1-9]\d{0,4}$/.test(givenSeconds) ? Number(givenSeconds) : windowSecondsDefault;
 	const folder = mkdtempSync(join(tmpdir(), "quorate-start-"));
@@ -164,7 +156,7 @@ export async function runDesktop(program, args) {
 	const { options, requestQuit } = desktopLaunchConfig(process.platform, program);
 	const env = { ...options.env, QUORATE_SHOWN_FILE: shownFile };
 	// An app without a window has recorded nothing, and may not answer a request to quit.
-	const spawnOptions = { ...options, env, signal: timedOut.signal, killSignal: /** @type {const} */ ("SIGKILL") };
+	const spawnOptions = { ...options, env, signal: timedOut.signal, killSignal: "SIGKILL" as const };
 	const code = await runChild(program, [rootDirectory, ...args], spawnOptions, requestQuit);
 	clearTimeout(timer);
 	const wasShown = existsSync(shownFile);
