@@ -1,4 +1,5 @@
-/** The commands that change a running cluster, and the kinds of faults that a search draws. */
+/** The commands that change a running cluster, the requests that count as faults, and the faults that a search draws. */
+import { registry } from "../../src/os/registry.ts";
 import { type CommandKind, commandKinds, descriptors, repairKindOf } from "../../src/shared/command/command.ts";
 import { joinWords } from "../../src/shared/command/command-verbs.ts";
 import { faultKindInfo } from "../../src/shared/search/fault-kinds.ts";
@@ -30,4 +31,12 @@ export function faultTable(): string {
 export function faultKindTable(): string {
 	const rows = Object.values(faultKindInfo).map(({ word, summary }) => [code(word), summary]);
 	return table(["kind", "fault"], rows);
+}
+
+export function faultRequestList(): string {
+	const lines = [...registry.values()].flatMap(({ name, faultRequests = [] }) => {
+		const words = faultRequests.map(({ word }) => code(word));
+		return words.length === 0 ? [] : [`- ${code(name)}: ${words.join(", ")}`];
+	});
+	return lines.sort().join("\n");
 }

@@ -8,7 +8,7 @@ import { join, sep } from "node:path";
 import { exportFormatInfo } from "../../src/shared/session/export-formats.ts";
 import { commandSections, commandTable, exitCodeTable } from "./commands.ts";
 import { eventSections } from "./events.ts";
-import { faultKindTable, faultTable } from "./faults.ts";
+import { faultKindTable, faultRequestList, faultTable } from "./faults.ts";
 import { labKeyTable, labTable } from "./labs.ts";
 import { code, table } from "./markdown.ts";
 import { programApiTable, pythonApiTable } from "./program-api.ts";
@@ -70,6 +70,7 @@ const generators: { readonly [name: string]: (argument: string, pages: Pages, pa
 	"exit-codes": exitCodeTable,
 	"export-formats": exportFormatTable,
 	"fault-kinds": faultKindTable,
+	"fault-requests": faultRequestList,
 	faults: faultTable,
 	"lab-keys": labKeyTable,
 	labs: (_, pages) => labTable(findServicePages(pages)),

@@ -1,5 +1,8 @@
 /** Keeps what is known about one fault in few files: docs/development/add-a-fault.md. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
+import { eventSchema } from "../../src/shared/events/event-schema.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
 const filesMax = 9;
@@ -19,4 +22,10 @@ test.each([
 	expect(paths.filter((path) => path.startsWith("src/shared/command/"))).toHaveLength(1);
 	expect(paths.filter((path) => /^src\/(main|renderer)\//.test(path))).toEqual([]);
 	expect(paths.length, paths.join("\n")).toBeLessThanOrEqual(filesMax);
+});
+
+test("the example event of the guide has the next free id of a control event", () => {
+	const guide = readFileSync(join(rootDirectory, "docs/development/add-a-fault.md"), "utf8");
+	const ids = Object.values(eventSchema).flatMap((kind) => (kind.class === "control" ? [kind.id] : []));
+	expect(Number(/\bid: (\d+),/.exec(guide)?.[1])).toBe(Math.max(...ids) + 1);
 });

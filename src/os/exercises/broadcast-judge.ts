@@ -39,7 +39,7 @@ const settings = [
 	{
 		key: "runs",
 		label: "Runs",
-		help: "An extreme run has no rounds, but a very long fault or 120 messages. It catches programs that repeat only their recent messages, or let one peer hold up the other.",
+		help: "With also-extremes, some runs have only one very long fault, or 120 messages. They catch programs that repeat only their recent messages, or let one peer hold up the other.",
 		type: { kind: "choice", choices: ["rounds", "also-extremes"] },
 		default: "rounds",
 		onlyWith: { key: "losses", choices: ["also-by-value"] },

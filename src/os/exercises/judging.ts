@@ -29,7 +29,7 @@ export const nodesSetting = {
 export const raceRunsSetting = {
 	key: "runs",
 	label: "Runs",
-	help: "A run with races has no rounds. It repeats one sequence of faults, aimed at a race that random faults rarely hit.",
+	help: "With also-races, some runs repeat one sequence of faults instead of drawing new ones. It aims at a race that random faults rarely hit.",
 	type: { kind: "choice", choices: ["rounds", "also-races"] },
 	default: "rounds",
 } as const satisfies Setting;
