@@ -1,7 +1,5 @@
-/** The kinds of events, with the layout of their records. */
-import { isDeepStrictEqual } from "node:util";
+/** The kinds of events, with their fields in the order of their records. */
 import { joinWithAnd } from "../../src/shared/command/wording.ts";
-import { layoutOf } from "../../src/shared/events/event-record.ts";
 import {
 	type EventKind,
 	type EventKindSchema,
@@ -9,67 +7,36 @@ import {
 	eventSchema,
 	type FieldType,
 } from "../../src/shared/events/event-schema.ts";
-import { type SessionDetail, sessionDetails, storedKinds } from "../../src/shared/session/session.ts";
-import { blocks, code, table } from "./markdown.ts";
+import { sessionDetails, storedKinds } from "../../src/shared/session/session.ts";
+import { blocks, code } from "./markdown.ts";
 
-const typeTexts: { readonly [type: string]: string } = {
-	int: "32-bit integer",
-	us: "53-bit integer",
-	node: "node",
-	link: "link",
-	vertex: "node or switch",
-	name: "name",
-};
+const typeTexts = { us: "53 bits", node: "node", link: "link", vertex: "node or switch", name: "name" };
 
-function typeText(type: FieldType): string {
-	return typeof type === "string"
-		? (typeTexts[type] ?? type)
-		: type.map((word, index) => `${index} \`${word}\``).join(", ");
+/** The page says that a field without a type is a 32-bit integer. */
+function fieldText([name, type]: readonly [string, FieldType]): string {
+	if (type === "int") return code(name);
+	const values = typeof type === "string" ? typeTexts[type] : type.map(code).join(", ");
+	return `${code(name)} (${values})`;
 }
 
-function storedAt(kind: EventKind): string {
-	const details: readonly SessionDetail[] = sessionDetails.filter(
-		(detail) => storedKinds(detail)[eventSchema[kind].id] === 1,
-	);
-	return joinWithAnd(details.map(code));
+const storedAt = (kind: EventKind): string =>
+	joinWithAnd(sessionDetails.filter((detail) => storedKinds(detail)[eventSchema[kind].id] === 1).map(code));
+
+function kindItem(kind: EventKind): string {
+	const { id, version, summary, fields, body, bodySummary }: EventKindSchema = eventSchema[kind];
+	const fieldTexts = Object.entries(fields).map(fieldText);
+	return [
+		`- ${code(kind)} (${id}${version === 1 ? "" : `, version ${version}`}): ${summary}`,
+		...(fieldTexts.length === 0 ? [] : [`Fields: ${fieldTexts.join(", ")}.`]),
+		...(body === "none" ? [] : [`${body === "text" ? "Text" : "Body"}: ${bodySummary}.`]),
+	].join(" ");
 }
 
-function layoutRows(kind: EventKind): readonly (readonly string[])[] {
-	const schema: EventKindSchema = eventSchema[kind];
-	const { fields, bodyLengthWord } = layoutOf(kind);
-	const rows = fields.map(({ name, type, offset }) => [String(offset), code(name), typeText(type)]);
-	if (schema.body === "none") return rows;
-	const bodyText = schema.body === "text" ? "string" : "value";
-	return [...rows, [String(bodyLengthWord), "body", `${bodyText}: ${schema.bodySummary ?? ""}`]];
-}
-
-/** @param section the kinds in the order of the page. Of those with equal fields, only the first gets a table */
-function layoutText(kind: EventKind, section: readonly EventKind[]): string {
-	const rows = layoutRows(kind);
-	if (rows.length === 0) return "No fields.";
-	const first = section.find((other) => isDeepStrictEqual(layoutRows(other), rows)) ?? kind;
-	return first === kind
-		? table(["word", "field", "content"], rows)
-		: `It has the fields of [${code(first)}](#${first.toLowerCase()}).`;
-}
-
-/** @param usualStorage the levels of detail that the section has already named */
-function kindSummary(kind: EventKind, usualStorage: string): string {
-	const schema: EventKindSchema = eventSchema[kind];
-	const storage = storedAt(kind) === usualStorage ? [] : [`stored at ${storedAt(kind)}`];
-	const facts = [`id ${schema.id}`, `version ${schema.version}`, ...storage].join(", ");
-	return `${schema.summary} (${facts})`;
-}
-
-export function eventSections(eventClass: string): string {
+export function eventLists(eventClass: string): string {
 	const kinds = eventKinds.filter((kind) => eventSchema[kind].class === eventClass);
-	const storages = kinds.map(storedAt);
-	const countOf = (storage: string): number => storages.filter((other) => other === storage).length;
-	const [usualStorage] = storages.toSorted((a, b) => countOf(b) - countOf(a));
-	if (usualStorage === undefined) throw new Error(`no event has the class ${eventClass}`);
-	const exception = countOf(usualStorage) === kinds.length ? "" : ", unless their entry names other levels";
-	return blocks(
-		`These events are stored at ${usualStorage}${exception}.`,
-		...kinds.map((kind) => blocks(`### ${kind}`, kindSummary(kind, usualStorage), layoutText(kind, kinds))),
+	if (kinds.length === 0) throw new Error(`no event has the class ${eventClass}`);
+	const lists = [...Map.groupBy(kinds, storedAt)].map(([details, stored]) =>
+		blocks(`These events are stored at ${details}:`, stored.map(kindItem).join("\n")),
 	);
+	return blocks(...lists);
 }

@@ -7,7 +7,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { exportFormatInfo } from "../../src/shared/session/export-formats.ts";
 import { commandSections, commandTable, exitCodeTable } from "./commands.ts";
-import { eventSections } from "./events.ts";
+import { eventLists } from "./events.ts";
 import { faultKindTable, faultRequestList, faultTable } from "./faults.ts";
 import { labKeyTable, labTable } from "./labs.ts";
 import { code, table } from "./markdown.ts";
@@ -66,7 +66,7 @@ function exportFormatTable(): string {
 const generators: { readonly [name: string]: (argument: string, pages: Pages, page: string) => string } = {
 	commands: commandTable,
 	"command-options": commandSections,
-	events: eventSections,
+	events: eventLists,
 	"exit-codes": exitCodeTable,
 	"export-formats": exportFormatTable,
 	"fault-kinds": faultKindTable,
