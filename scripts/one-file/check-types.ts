@@ -3,8 +3,6 @@ import { spawnSync } from "node:child_process";
 
 /** The service imports these parts of src/main, but the page never runs them. */
 const leftOut = [
-	"marking/archives.ts",
-	"marking/workbook.ts",
 	"pictures/picture-client.ts",
 	"sandbox/module-client.ts",
 	"sandbox/process/",
@@ -12,6 +10,8 @@ const leftOut = [
 	"sandbox/wasi/",
 	"session-store/recorder-client.ts",
 	"simulation/cluster-thread.ts",
+	"teaching/marking/archives.ts",
+	"teaching/marking/workbook.ts",
 	"threads/coupling/",
 	"threads/nodes/",
 ];
