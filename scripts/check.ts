@@ -97,12 +97,13 @@ async function runTests(plan: TestPlan, projects: readonly string[]): Promise<Te
 			? ["ignore", "inherit", "inherit"]
 			: ["ignore", "pipe", "pipe", "ipc"];
 		const { ok, output } = await run("tests", command, stdio, "SIGTERM");
-		if (!ok) process.stdout.write(output);
 		const results = readReport(reportPath);
+		// Vitest would list every file of the other tiers.
+		if (!ok && results.files.length + results.failed.length === 0)
+			return { ...results, failed: ["no test file matched (only npm run test:full finds *.slow.test.ts)"] };
+		if (!ok) process.stdout.write(output);
 		const report = plan.skipsByName ? results : failSkippedDesktopTests(results);
-		if (ok || report.failed.length > 0) return report;
-		const hint = report.files.length === 0 ? "no file matched; *.slow.test.ts needs npm run test:full" : "see above";
-		return { ...report, failed: [`the test runner (${hint})`] };
+		return ok || report.failed.length > 0 ? report : { ...report, failed: ["the test runner (see above)"] };
 	} finally {
 		rmSync(directory, { recursive: true, force: true });
 	}

@@ -46,5 +46,8 @@ test("a passing run prints a few lines and one total", () => {
 });
 
 test("a path without tests fails, and names the command for slow files", () => {
-	expect(npmTest("lint-bans.slow")).toEqual({ status: 1, output: expect.stringContaining("npm run test:full") });
+	const { status, output } = npmTest("lint-bans.slow");
+	expect(output).toContain("npm run test:full");
+	expect(output.length).toBeLessThan(500);
+	expect(status).toBe(1);
 });
