@@ -223,17 +223,6 @@ export class InvariantMonitor implements EventObserver {
 		});
 	}
 
-	/**
-	 * Whether this earlier version of any invariant may have judged the events so far differently.
-	 * @param hasRunEnded whether to evaluate end conditions first
-	 */
-	differsFromVersion(version: number, hasRunEnded: boolean): boolean {
-		return this.#states.some((state) => {
-			if (hasRunEnded) this.#conclude(state);
-			return state.fold.differsFromVersion?.(version) ?? true;
-		});
-	}
-
 	/** The results as of the event at `index`, without end conditions. */
 	verdictsAfter(index: number): readonly InvariantResult[] {
 		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, violation, reasons, extents }) => {

@@ -7,8 +7,6 @@ import { resolve } from "node:path";
 import { strFromU8, unzipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/contract/client.ts";
-import { readJournalHeader } from "../../src/main/batch/journal.ts";
-import { servicesChangedSince } from "../../src/main/batch/released-simulators.ts";
 import { Drafts, type DraftsDependencies } from "../../src/main/lab-service/editor/drafts.ts";
 import { WriteLock } from "../../src/main/lab-service/library/write-lock.ts";
 import { CourseMaterial } from "../../src/main/teaching/course/make-course.ts";
@@ -22,10 +20,9 @@ import { isFinalResult } from "../../src/teaching/assignment/marked-hand-in.ts";
 import { readCourse } from "../../src/teaching/course/course.ts";
 import { listCorrectableQuestions } from "../../src/teaching/marking/correctable-questions.ts";
 import { correctKey } from "../../src/teaching/marking/key-correction.ts";
-import { runCli } from "../support/hosts/command-line.ts";
 import { testLab } from "../support/hosts/lab-window.ts";
 import { summarizeLibrary } from "../support/hosts/library-summary.ts";
-import { expectReleasedMarks, setUpFilesOf } from "../support/hosts/release-archive.ts";
+import { expectReleasedMarks, repeatBatch, setUpFilesOf } from "../support/hosts/release-archive.ts";
 import { Computer } from "../teaching/progress/fixtures.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");
@@ -60,16 +57,9 @@ describe.each(releases)("the files of release %s", (release) => {
 			// The command line in it depends on how Quorate was installed.
 			resultOf: (path: string) => ({ ...readJson(path), command: "" }),
 		},
-	])("a part of a $command.0 merges with a new part to the same result", async ({ command, out, resultOf }) => {
-		const args = [...command, "./batches/lab.yaml", "--threads", "1", "--out", `batches/${out}`];
-		await runCli([...args, "--part", "2/2"]);
-		expect((await runCli([...args, "--merge"])).err).toBe("");
+	])("a $command.0 refuses the release's part, and gives its result again", async ({ command, out, resultOf }) => {
+		await repeatBatch([...command, "./batches/lab.yaml", "--threads", "1", "--out", `batches/${out}`]);
 		expect(resultOf(`batches/${out}`)).toEqual(resultOf(`expected/${out}`));
-	});
-
-	test("a journal's simulator is among the released ones", () => {
-		const simulator = readJournalHeader("batches/runs.csv.part-1-of-2.jsonl")?.identity.simulator ?? "";
-		expect(servicesChangedSince(simulator)).not.toBeNull();
 	});
 
 	test("the progress database and the progress file have the same log", () => {
@@ -116,11 +106,9 @@ describe.each(["005b8fab", "92d67826", "ee29046e"])("the hand-ins of release %s"
 describe.each(["92d67826", "6c8c6553", "7043e85d", "ee29046e", "aac4432bb"])("the files of release %s", (release) => {
 	setUpFilesOf(release);
 
-	test("a part of a sweep of programs merges with a new part to the same digests", async () => {
+	test("a sweep of programs gives the same digests again", async () => {
 		const out = "batches/programs.csv";
-		const args = ["sweep", "./batches/programs/lab.yaml", "--seeds", "2", "--threads", "1", "--out", out];
-		await runCli([...args, "--part", "2/2"]);
-		expect((await runCli([...args, "--merge"])).err).toBe("");
+		await repeatBatch(["sweep", "./batches/programs/lab.yaml", "--seeds", "2", "--threads", "1", "--out", out]);
 		expect(read(out)).toBe(read("expected/programs.csv"));
 	});
 });

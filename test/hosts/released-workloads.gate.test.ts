@@ -6,6 +6,7 @@ import { unzipSync } from "fflate/browser";
 import { beforeEach, expect, test, vi } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { enterFolder, parseLastJson, runCli } from "../support/hosts/command-line.ts";
+import { repeatBatch } from "../support/hosts/release-archive.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const files = unzipSync(readFileSync(new URL("../fixtures/releases/005b8fab-workloads.zip", import.meta.url)));
@@ -45,7 +46,7 @@ test.each(workloads)("--generator-version 1 repeats the release's test of %s", a
 	expect(await digestWith()).not.toBe(savedDigest(`${workload}.quorate`));
 });
 
-test("a sweep of a user's lab continues from its journal to the same digests", async () => {
+test("a sweep of a user's lab gives the same digests again", async () => {
 	const command = [
 		"sweep",
 		"./lab.yaml",
@@ -58,7 +59,6 @@ test("a sweep of a user's lab continues from its journal to the same digests", a
 		"--out",
 		"runs.csv",
 	];
-	await runCli([...command, "--part", "2/2"]);
-	expect((await runCli([...command, "--merge"])).err).toBe("");
+	await repeatBatch(command);
 	expect(readFileSync("runs.csv", "utf8")).toBe(readFileSync("expected/runs.csv", "utf8"));
 });

@@ -46,7 +46,7 @@ function scaleDurationUs(durationUs: number, factorMilli: number): number {
 }
 
 /** Up to this slowdown, in thousandths, the time for handling a message or timer is negligible. */
-export const overloadFactorMilli = 100_000;
+const overloadFactorMilli = 100_000;
 /** CPU time of one handler at normal speed. */
 const handlerCostUs = 50;
 

@@ -23,7 +23,6 @@ import { findSwitchOns, scenarioFaults } from "../faults/scenario-faults.ts";
 import { soleNodes } from "../faults/sole-nodes.ts";
 import { type RunLimits, runLimitsDefault } from "../run/headless-run.ts";
 import { compile, type LabText } from "../run/lab-text.ts";
-import { type Correction, correctionsIn } from "../services/corrections.ts";
 import type { SearchTargets } from "./search-kinds.ts";
 import { testKinds, toleratedKinds } from "./search-kinds.ts";
 
@@ -58,19 +57,10 @@ export interface SearchSetup extends SeedSetup {
 	/** The ids of the checks that only the run without added faults watches. */
 	readonly withoutFaultsOnly: readonly string[];
 	readonly warnings: readonly string[];
-	/** Earlier releases can have other results because of these. */
-	readonly corrections: readonly Correction[];
 	/** The report describes a run with the whole scenario, because a mark stores only the seed and the added faults. */
 	readonly keepsScenario?: true;
 	/** The same test with requests only until shortly after this time; null if that saves little. */
 	readonly shorten?: (failedUs: number) => SearchSetup | null;
-}
-
-/** The crashes and wipes that a search can draw, each as one command for all its targets. */
-function crashesAndWipesIn({ kinds, nodes }: SearchSetup["space"]): readonly string[] {
-	const hasCrashes = kinds.some((kind) => kind === "crash" || kind === "wipe" || kind === "powerCut");
-	const crashed = kinds.includes("powerCut") ? "*" : nodes.join(" ");
-	return [...(hasCrashes ? [`crash ${crashed}`] : []), ...(kinds.includes("wipe") ? [`wipe ${nodes.join(" ")}`] : [])];
 }
 
 export function labOverridesOf({
@@ -272,10 +262,6 @@ export function prepareSearch(
 		plan,
 		withoutFaultsOnly: leftOut.map(({ id }) => id),
 		warnings,
-		corrections: correctionsIn(plan, services.registry, {
-			expressions: checks.map(({ expression }) => expression),
-			lines: design === undefined ? crashesAndWipesIn(space) : "any",
-		}),
 		...(design !== undefined && { design }),
 	};
 }

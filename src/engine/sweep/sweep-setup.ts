@@ -4,7 +4,6 @@ import { builtInCheck } from "../../core/checks/program-errors.ts";
 import type { SweepLayout } from "../../shared/batch/sweep-row.ts";
 import {
 	combinationAt,
-	combinationCount,
 	combinationLabel,
 	resolveGrid,
 	type SweepGrid,
@@ -13,14 +12,13 @@ import {
 } from "../../shared/batch/sweep-spec.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { nullOnError, QuorateError } from "../../shared/errors.ts";
+import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { EngineContext, ServiceTables } from "../context.ts";
 import type { RunLimits } from "../run/headless-run.ts";
 import { runLimitsDefault } from "../run/headless-run.ts";
 import { compile, type LabText } from "../run/lab-text.ts";
-import { type Correction, correctionsIn, mayHaveCorrections } from "../services/corrections.ts";
 
 export interface SweepSetup {
 	/** Identifies the lab and the specification in the threads' caches. */
@@ -31,8 +29,6 @@ export interface SweepSetup {
 	readonly limits: RunLimits;
 	/** The first combination. A sweep over seeds has no other, so its threads need not run the compiler. */
 	readonly first: CompiledCombination;
-	/** Earlier releases can have other rows because of these. */
-	readonly corrections: readonly Correction[];
 }
 
 export interface CompiledCombination {
@@ -75,25 +71,6 @@ export function compileCombination(
 	});
 }
 
-/** The corrections of the first affected combination. A parameter can add replicas, so it searches the whole grid. */
-function findCorrections(
-	services: ServiceTables,
-	setup: Pick<SweepSetup, "lab" | "spec" | "first">,
-	grid: SweepGrid,
-): readonly Correction[] {
-	const { lab, spec, first } = setup;
-	if (!mayHaveCorrections(canonicalJson([lab.text, spec]), services.registry)) return [];
-	for (let combination = 0; combination < combinationCount(grid); combination++) {
-		const compiled =
-			combination === 0 ? first : nullOnError(() => compileCombination(services, setup, grid, combination));
-		// An invalid combination is reported when the sweep starts.
-		if (compiled === null) break;
-		const corrections = correctionsIn(compiled.plan, services.registry, { expressions: spec.measures });
-		if (corrections.length > 0) return corrections;
-	}
-	return [];
-}
-
 /**
  * Validates the specification and the first combination. Starts no run.
  * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
@@ -125,6 +102,5 @@ export function prepareSweep(
 		layout,
 		limits,
 		first,
-		corrections: findCorrections(context.services, { lab, spec, first }, grid),
 	};
 }

@@ -6,7 +6,6 @@
 
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { SweepSetup } from "../../engine/sweep/sweep-setup.ts";
 import { type Part, wholeBatch } from "../../shared/batch/part.ts";
 import { type SweepRow, sweepLayout, sweepRow } from "../../shared/batch/sweep-row.ts";
 import { combinationCount, runCount, sweepLimits, sweepSpec } from "../../shared/batch/sweep-spec.ts";
@@ -19,9 +18,7 @@ import { statIfExists } from "../files/stat.ts";
 import { type BatchIdentity, identityDifference } from "./identity.ts";
 import { type JournalHeader, JournalWriter, journalProgress, readJournal, readJournalHeader } from "./journal.ts";
 import { journalPath } from "./merge.ts";
-import { servicesChangedSince } from "./released-simulators.ts";
 import { type RowSource, SavedRuns } from "./saved-runs.ts";
-import { cachedCombination } from "./sweep-job.ts";
 import { isSweepCsvOf } from "./sweep-table.ts";
 
 /** Saved with each journal, so that a merge or a summary needs no other input. */
@@ -44,7 +41,6 @@ interface SweepJournal extends SweepHeader {
 }
 
 export interface JournaledSweep {
-	readonly setup: SweepSetup;
 	readonly header: SweepHeader;
 	/** The identity that the sweep would have with this number of seeds. */
 	identityWith(seeds: number): BatchIdentity;
@@ -97,30 +93,10 @@ function isRelated(first: SweepHeader, second: SweepHeader): boolean {
 	return keyOf(first) === keyOf(second);
 }
 
-function usesAnyOf(services: ReadonlySet<string>, setup: SweepSetup): boolean {
-	const { grid } = setup.layout;
-	for (let combination = 0; combination < combinationCount(grid); combination++) {
-		const { nodes } = cachedCombination(setup, combination).plan;
-		if (nodes.some((node) => node.services.some(({ service }) => services.has(service)))) return true;
-	}
-	return false;
-}
-
-/** Whether the sweep would produce the same rows for the journal's runs. */
-function hasRunsOf(journal: SweepJournal, { setup, identityWith }: JournaledSweep): boolean {
-	const expected = identityWith(seedsOf(journal));
-	const { simulator } = journal.identity;
-	if (identityDifference(journal.identity, { ...expected, simulator }) !== null) return false;
-	if (simulator === expected.simulator) return true;
-	const changed = servicesChangedSince(simulator);
-	return changed !== null && setup.corrections.length === 0 && !usesAnyOf(changed, setup);
-}
-
-/** An archive with as many seeds is no earlier stage of this sweep, unless an earlier release wrote it. */
-function isEarlierStage(journal: SweepJournal, sweep: JournaledSweep): boolean {
-	const isOtherRelease = journal.identity.simulator !== sweep.header.identity.simulator;
-	const addedSeeds = seedsOf(sweep.header) - seedsOf(journal);
-	return (addedSeeds > 0 || (addedSeeds === 0 && isOtherRelease)) && hasRunsOf(journal, sweep);
+/** Whether the journal is of the same sweep with fewer seeds. */
+function isEarlierStage(journal: SweepJournal, { header, identityWith }: JournaledSweep): boolean {
+	const seeds = seedsOf(journal);
+	return seeds < seedsOf(header) && identityDifference(journal.identity, identityWith(seeds)) === null;
 }
 
 /**

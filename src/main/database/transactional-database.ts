@@ -22,8 +22,6 @@ export interface DatabaseFormat {
 	readonly applicationId: number;
 	/** Entry n upgrades `user_version` n to n + 1. */
 	readonly migrations: readonly string[];
-	/** The highest `user_version`, if the caller raises it beyond the migrations when it first uses a feature. */
-	readonly userVersionMax?: number;
 	/** For messages: "marks format". */
 	readonly versionName: string;
 	/** The documented version that `user_version` 1 stands for. */
@@ -116,15 +114,14 @@ export class TransactionalDatabase {
 	/** @returns 0 for an empty database */
 	#readVersion(database: Database): number {
 		const { applicationId, migrations, subject, versionName, firstVersion } = this.#format;
-		const { userVersionMax = migrations.length } = this.#format;
 		const version = Number(database.pragma("user_version"));
 		if (version === 0 && database.prepare("SELECT 1 FROM sqlite_schema").get() === undefined) return 0;
 		if (version < 1 || database.pragma("application_id") !== applicationId) throw this.#damagedError();
-		if (version <= userVersionMax) return version;
+		if (version <= migrations.length) return version;
 		const offset = firstVersion - 1;
 		const problem = describeNewerFormat(version + offset, {
 			name: versionName,
-			versionMax: userVersionMax + offset,
+			versionMax: migrations.length + offset,
 		});
 		throw new QuorateError("session-unsupported", `${subject} in ${this.path} ${problem}.`, {
 			kept: "The file was not changed.",

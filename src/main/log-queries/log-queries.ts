@@ -17,7 +17,6 @@ import { ShellHistory } from "../batch/measure/shell-history.ts";
 import { explainShownRun, type ShownQuestion, shownRunOf } from "../batch/why/shown-failures.ts";
 import { SeriesFold } from "../export/series.ts";
 import { externalCommands } from "../run/external-commands.ts";
-import { changedPartNames } from "../run/parts.ts";
 import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
 import { readShownStory } from "../run/stories.ts";
 import { findRestarts } from "../run/waits/find-restarts.ts";
@@ -84,12 +83,12 @@ export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDepend
 		return { ...scanContext(location, hooks), flushedUs: location.flushedUs };
 	}
 
-	/** Null if a part of the simulator has changed since the run. */
-	function repeatableRun(location: LogLocation, { yieldControl }: QueryHooks): FailedRun | null {
+	/** Null if this version gives other events. */
+	async function repeatableRun(location: LogLocation, hooks: QueryHooks): Promise<FailedRun | null> {
+		if (!(await pastNodes(location).isRepeatable(rerunSource(location, hooks), Number.POSITIVE_INFINITY))) return null;
 		const { session, branch } = logs.open(location);
-		if (changedPartNames(session, registry).length > 0) return null;
 		const run = { plan: session.plan, seed: session.header.seed, commands: externalCommands(session, branch) };
-		return { ...run, endUs: session.head(branch).untilUs, yieldControl };
+		return { ...run, endUs: session.head(branch).untilUs, yieldControl: hooks.yieldControl };
 	}
 
 	/** Advances the state index to `atUs`, in slices. */
@@ -186,11 +185,11 @@ export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDepend
 		"log.breakingStep": ({ location, request }) => ({ step: findBreakingStep(logs.open(location), request) }),
 		"log.requests": ({ location, request }, hooks) => readRequests(scanContext(location, hooks), request),
 		"log.waits": async ({ location, request }, hooks) => {
-			const run = repeatableRun(location, hooks);
+			const run = await repeatableRun(location, hooks);
 			return { notes: run === null ? [] : await findWaits(run, request) };
 		},
 		"log.restarts": async ({ location, request }, hooks) => {
-			const run = repeatableRun(location, hooks);
+			const run = await repeatableRun(location, hooks);
 			return { restarts: run === null ? [] : await findRestarts(run, request.untilUs) };
 		},
 		"log.traces": async ({ location, request }, hooks) => {

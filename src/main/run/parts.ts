@@ -5,16 +5,10 @@
 
 import { engineVersion } from "../../core/event-log.ts";
 import { collectInvariants } from "../../core/invariants.ts";
-import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";
-import type { Invariant, ServiceDefinition, ServiceRegistry } from "../../core/node-api.ts";
-import {
-	correctionsIn,
-	describeCorrection,
-	invariantsIn,
-	invariantVersion,
-} from "../../engine/services/corrections.ts";
+import type { Invariant, ServiceRegistry } from "../../core/node-api.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
+import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { SessionHeader } from "../../shared/session/session.ts";
@@ -31,72 +25,96 @@ export interface ChangedPart {
 	readonly present: number;
 }
 
-function versionsOfServices({ nodes }: Plan, registry: ServiceRegistry): SessionHeader["serviceVersions"] {
+/** By the name of a service or an invariant. */
+type ServiceVersions = SessionHeader["serviceVersions"];
+
+/** The versions in some release. One that is not listed is 1. */
+export type KnownVersions = Pick<SessionHeader, "engineVersion" | "serviceVersions">;
+
+function versionsOfServices({ nodes }: Plan, registry: ServiceRegistry): ServiceVersions {
 	const services = new Set(nodes.flatMap((node) => node.services.map(({ service }) => service)));
-	const versionOf = (service?: ServiceDefinition): number => service?.versionIn?.(nodes) ?? service?.version ?? 0;
-	return Object.fromEntries([...services].sort().map((service) => [service, versionOf(registry.get(service))]));
+	return Object.fromEntries([...services].sort().map((service) => [service, registry.get(service)?.version ?? 0]));
 }
 
-/** For a session's header. Invariants are further keys, which releases without their versions ignore. */
-export function collectServiceVersions(plan: Plan, registry: ServiceRegistry): SessionHeader["serviceVersions"] {
-	const invariants = collectInvariants(plan, registry)
-		.map((invariant) => [invariant.name, invariantVersion(invariant)] as const)
-		.filter(([, version]) => version > 1);
-	return { ...versionsOfServices(plan, registry), ...Object.fromEntries(invariants) };
+function versionsAbove1(parts: readonly Pick<Invariant, "name" | "version">[]): ServiceVersions {
+	return Object.fromEntries(parts.flatMap(({ name, version = 1 }) => (version > 1 ? [[name, version]] : [])));
 }
 
-export const recordedInvariantVersion = ({ serviceVersions }: SessionHeader, { name }: Invariant): number =>
-	serviceVersions[name] ?? 1;
+/** Of all services and invariants, those that are above 1. */
+export function raisedVersions(registry: ServiceRegistry): ServiceVersions {
+	return versionsAbove1([...registry.values()].flatMap((service) => [service, ...(service.invariants ?? [])]));
+}
 
-type RecordedSession = Pick<Session, "header" | "plan" | "branches" | "commands">;
+/** For a session's header. */
+export function collectServiceVersions(plan: Plan, registry: ServiceRegistry): ServiceVersions {
+	return { ...versionsOfServices(plan, registry), ...versionsAbove1(collectInvariants(plan, registry)) };
+}
 
-function commandLinesOf(session: RecordedSession): readonly string[] {
-	return session.branches.flatMap(({ branch }) => [...session.commands(branch)].map(({ line }) => line));
+interface VersionedRun {
+	readonly header: KnownVersions;
+	readonly plan: Plan;
 }
 
 /** The kernel first, then services by name. Empty if the run can be reproduced exactly. */
-export function changedParts(session: RecordedSession, registry: ServiceRegistry): readonly ChangedPart[] {
-	const { header, plan } = session;
+export function changedParts({ header, plan }: VersionedRun, registry: ServiceRegistry): readonly ChangedPart[] {
 	const recordedVersions = new Map(Object.entries(header.serviceVersions));
-	const services = Object.entries(versionsOfServices(plan, registry))
-		.map(([part, present]) => ({ part, recorded: recordedVersions.get(part) ?? 0, present }))
-		.filter((service) => service.recorded !== service.present);
 	const kernel = { part: kernelPart, recorded: header.engineVersion, present: engineVersion };
-	return kernelDiffers(header.engineVersion, { plan, lines: commandLinesOf(session) })
-		? [kernel, ...services]
-		: services;
+	const services = Object.entries(versionsOfServices(plan, registry)).map(([part, present]) => ({
+		part,
+		recorded: recordedVersions.get(part) ?? 1,
+		present,
+	}));
+	return [kernel, ...services].filter(({ recorded, present }) => recorded !== present);
 }
+
+export const describePart = ({ part }: ChangedPart): string =>
+	part === kernelPart ? "the simulator" : `the service ${part}`;
 
 /** Names of the changed parts for messages, including a newer lab format. */
 export function changedPartNames(session: Session, registry: ServiceRegistry): readonly string[] {
-	const names = changedParts(session, registry).map(({ part }) =>
-		part === kernelPart ? "the simulator" : `the service ${part}`,
-	);
+	const names = changedParts(session, registry).map(describePart);
 	return session.unknownFields.length > 0 ? [...names, "the lab format"] : names;
 }
 
-/** One sentence for each correction since the recording that can change this run's events or check results. */
-export function correctionNotes(session: RecordedSession, registry: ServiceRegistry): readonly string[] {
-	const { header, plan } = session;
+/**
+ * The names of the invariants in these checks or value expressions that have another version now. The kernel evaluates
+ * them, so they all change with it. Ignores an expression that is invalid in this lab.
+ */
+export function changedInvariants(
+	{ header, plan }: VersionedRun,
+	expressions: readonly string[],
+	registry: ServiceRegistry,
+): readonly string[] {
+	const evaluated = expressions.flatMap((expression) => {
+		const subject = nullOnError(() => parseValueExpression(expression, plan))?.subject;
+		return subject?.kind === "invariant" ? [plan.names[subject.name]] : [];
+	});
+	const hasChanged = ({ name, version = 1 }: Invariant): boolean =>
+		header.engineVersion !== engineVersion || (header.serviceVersions[name] ?? 1) !== version;
+	return collectInvariants(plan, registry)
+		.filter((invariant) => evaluated.includes(invariant.name) && hasChanged(invariant))
+		.map(({ name }) => name);
+}
+
+/** One sentence for each of the run's checks whose rule has changed since the recording. */
+export function correctionNotes(run: VersionedRun, registry: ServiceRegistry): readonly string[] {
+	const expressions = run.plan.checks.map(({ expression }) => expression);
 	// A service can reject the options in an old or forged plan.
-	return (nullOnError(() => correctionsIn(plan, registry, { lines: commandLinesOf(session) })) ?? [])
-		.filter(({ name, version }) => (header.serviceVersions[name] ?? 1) < version)
-		.map(describeCorrection);
+	const names = nullOnError(() => changedInvariants(run, expressions, registry)) ?? [];
+	return names.map((name) => `The rule of the check ${name} has changed.`);
 }
 
 /** Whether the version that recorded the session may have judged this check by another rule. */
-export function hasCheckRuleChanged(session: RecordedSession, checkId: string, registry: ServiceRegistry): boolean {
-	const { header, plan } = session;
+export function hasCheckRuleChanged(run: VersionedRun, checkId: string, registry: ServiceRegistry): boolean {
+	const { header, plan } = run;
 	const expression = [...plan.checks, programErrorsCheck].find(({ id }) => id === checkId)?.expression;
 	if (expression === undefined) return false;
-	const check = parseCheck(expression, plan);
 	// Services define their invariants, and which of their errors are deliberate.
-	const dependsOnServices = check.subject.kind === "invariant" || checkId === programErrorsCheck.id;
+	const dependsOnServices =
+		parseCheck(expression, plan).subject.kind === "invariant" || checkId === programErrorsCheck.id;
 	return (
-		checkRuleDiffers(header.engineVersion, check) ||
-		invariantsIn([expression], plan, registry).some(
-			(invariant) => recordedInvariantVersion(header, invariant) !== invariantVersion(invariant),
-		) ||
-		(dependsOnServices && changedParts(session, registry).some(({ part }) => part !== kernelPart))
+		header.engineVersion > engineVersion ||
+		changedInvariants(run, [expression], registry).length > 0 ||
+		(dependsOnServices && changedParts(run, registry).length > 0)
 	);
 }

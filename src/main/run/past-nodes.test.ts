@@ -87,12 +87,16 @@ test("a rerun that differs from the log gives no state", async () => {
 	expect(await past.contentsAt(source, { node: 0, atUs: 900_000 })).toBeNull();
 });
 
-test("a recording of another version can be inspected while its events match, but explains nothing", async () => {
+test("a recording of another version can be inspected while its events match", async () => {
 	const source = sourceOf(record(raftLab, 1_000_000).finish());
-	const past = new PastNodes(withRaft(() => ({ version: 1_000, versionIn: () => 1_000 })));
-	expect(await past.inspectNodesAt(source, 900_000)).toBeNull();
-	expect(await past.timersAt(source, 900_000)).toBeNull();
+	const present = new PastNodes(registry);
+	const past = new PastNodes(withRaft(() => ({ version: 1_000 })));
+	expect(await past.isRepeatable(source, Number.POSITIVE_INFINITY)).toBe(true);
+	expect(await past.inspectNodesAt(source, 900_000)).toEqual(await present.inspectNodesAt(source, 900_000));
+	expect(await past.timersAt(source, 900_000)).toEqual(await present.timersAt(source, 900_000));
 	expect(await past.contentsAt(source, { node: 0, atUs: 900_000 })).toMatchObject({ atUs: 900_000 });
+	const changed = new PastNodes(withRaft(() => ({ version: 1_000, start: () => ({}) })));
+	expect(await changed.isRepeatable(source, 900_000)).toBe(false);
 });
 
 const shownLive = ({ kernel }: ProgramRecording): readonly ShownTimer[] =>

@@ -4,12 +4,11 @@ import type { EventSource } from "../../engine/story/recorded-log.ts";
 import type { StoryQuestion } from "../../engine/story/request-choice.ts";
 import { RunReading } from "../../engine/story/run-reading.ts";
 import { tellStory } from "../../engine/story/tell-story.ts";
-import { registry, serviceTables } from "../../os/registry.ts";
+import { serviceTables } from "../../os/registry.ts";
 import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { Story, StorySubject } from "../../shared/story/story.ts";
 import type { ClusterState } from "../../shared/story/storyteller.ts";
 import type { Session } from "../session-store/reader.ts";
-import { changedPartNames } from "./parts.ts";
 import type { PastNodes, RerunSource } from "./past-nodes.ts";
 
 /** A slice takes some tens of milliseconds. */
@@ -51,7 +50,7 @@ export async function readStories(
 		const entries = plan.nodes.flatMap(({ name }, node) => (nodes?.[node] ? [[name, nodes[node].services]] : []));
 		return nodes && (new Map(entries as [string, object][]) as ClusterState);
 	};
-	const isOutdated = changedPartNames(recording.log().session, registry).length > 0;
+	const isOutdated = !(await pastNodes.isRepeatable(recording, untilUs));
 	const stories: (Story | null)[] = [];
 	for (const question of questions) {
 		const telling = tellStory(question, { reading, source, untilUs, isOutdated });

@@ -6,12 +6,11 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DirectRecorder } from "../../../test/support/sessions/direct-recorder.ts";
 import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { personField } from "../../shared/session/session.ts";
+import { personField, sessionFormatVersion } from "../../shared/session/session.ts";
 import { Database } from "../database/database.ts";
 import { annotationsDigest } from "./annotations.ts";
 import { openSession, type Session } from "./reader.ts";
 import { allBranches } from "./rows.ts";
-import { schemaVersion } from "./schema.ts";
 import { computeRootSeal, computeSessionSeal } from "./seal.ts";
 import { SessionWriter } from "./writer.ts";
 
@@ -193,7 +192,9 @@ function writeAsLaterVersion(file: string): void {
 	database.prepare("UPDATE branches SET block_seal = ?, command_seal = ?").run(root, root);
 	database
 		.prepare("UPDATE seal SET value = ? WHERE id = 0")
-		.run(computeSessionSeal([{ root, branches }], annotationsDigest(database, schemaVersion), schemaVersion));
+		.run(
+			computeSessionSeal([{ root, branches }], annotationsDigest(database, sessionFormatVersion), sessionFormatVersion),
+		);
 	database.close();
 }
 
@@ -258,7 +259,7 @@ describe("a session of format 1", () => {
 		const before = withSession(path, readContent);
 		expect(readFormatVersion()).toBe(1);
 		withWriter(path, (writer) => writer.annotations.setField(personField, "Ada"));
-		expect(readFormatVersion()).toBe(2);
+		expect(readFormatVersion()).toBe(sessionFormatVersion);
 		expect(withSession(path, readContent)).toEqual(before);
 		expect(withSession(path, (session) => session.field(personField))).toBe("Ada");
 	});

@@ -16,7 +16,6 @@ export interface SessionRevision {
 	readonly work: string;
 	/** Where a reader who has not seen the file begins. */
 	readonly openingBranch: number;
-	readonly formatVersion: number;
 	readonly isHandIn: boolean;
 }
 
@@ -48,7 +47,6 @@ export function readRevision(session: Session): SessionRevision {
 		seal: seal === null ? null : Buffer.from(seal).toString("hex"),
 		work: sha256Hex(JSON.stringify([branches, noteRows])),
 		openingBranch: chooseOpeningBranch(session, notes),
-		formatVersion: session.formatVersion,
 		isHandIn: session.field(handInField) !== undefined,
 	};
 }

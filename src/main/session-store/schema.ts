@@ -3,19 +3,12 @@
  * Later versions may add plain data columns and tables. docs/reference/session-format.md describes the columns.
  */
 
-import {
-	attachmentSessionFormatVersion,
-	moduleSessionFormatVersion,
-	skipSessionFormatVersion,
-	spareSessionFormatVersion,
-} from "../../shared/session/session.ts";
+import { sessionFormatVersion } from "../../shared/session/session.ts";
 import { applicationIds } from "../../shared/text/file-kind.ts";
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */
 export const applicationId = applicationIds.session;
-/** `user_version` of a new file; equals sessionFormatVersion. */
-export const schemaVersion = 2;
-export const sessionFormatLimit = { name: "session format", versionMax: attachmentSessionFormatVersion } as const;
+export const sessionFormatLimit = { name: "session format", versionMax: sessionFormatVersion } as const;
 
 type Tables = readonly (readonly [name: string, sql: string])[];
 
@@ -111,23 +104,15 @@ function isAutoIndex({ type, name, tbl_name: table, sql }: SchemaRow): boolean {
 	);
 }
 
-/** Tables of each readable format. Format 1 is fixed; later ones may be extended. */
-const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly isExtensible: boolean }> = new Map([
-	[1, { created: tablesOfFormat1, isExtensible: false }],
-	[schemaVersion, { created: tables, isExtensible: true }],
-	[moduleSessionFormatVersion, { created: tables, isExtensible: true }],
-	[skipSessionFormatVersion, { created: tables, isExtensible: true }],
-	[spareSessionFormatVersion, { created: tables, isExtensible: true }],
-	[attachmentSessionFormatVersion, { created: tables, isExtensible: true }],
-]);
-
 export function isKnownFormat(version: unknown): version is number {
-	return formats.has(version);
+	return typeof version === "number" && version >= 1 && version <= sessionFormatVersion;
 }
 
 /** Whether a file has the tables of its format and nothing executable, such as triggers, views or expressions. */
 export function matchesFormat(rows: readonly SchemaRow[], version: number): boolean {
-	const { created = [], isExtensible = false } = formats.get(version) ?? {};
+	// Format 1 is fixed; later ones may be extended.
+	const isExtensible = version > 1;
+	const created = isExtensible ? tables : tablesOfFormat1;
 	const expected = new Map(created);
 	const declared = rows.filter((row) => !isAutoIndex(row));
 	return (

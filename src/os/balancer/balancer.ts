@@ -40,7 +40,7 @@ import type { HealthState } from "./health.ts";
 import { HealthChecks, healthTimer } from "./health-checks.ts";
 import { buildRing } from "./strategies/consistent-hash.ts";
 import { strategyOf } from "./strategies/index.ts";
-import { cookieNames, hasTiers, reportHealth } from "./tiers.ts";
+import { cookieNames, reportHealth } from "./tiers.ts";
 
 export const reportTimer = "balancer.report";
 export const warmUpTimer = "balancer.warmUp";
@@ -333,9 +333,7 @@ class Balancer {
 
 export const balancerDefinition: ServiceDefinition = {
 	name: balancerService,
-	version: 2,
-	// Version 2 did not answer the health checks of another balancer. The next version for all labs is 4.
-	versionIn: (nodes) => (hasTiers(nodes) ? 3 : 2),
+	version: 3,
 	names: [
 		requestMessage,
 		healthMessage,

@@ -4,7 +4,6 @@ import { accountOf } from "../../../test/support/runs/account.ts";
 import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { compileLab } from "../../shared/lab/compile.ts";
 import { registry } from "../registry.ts";
-import { balancerDefinition } from "./balancer.ts";
 
 interface Tiers {
 	readonly scenario?: readonly string[];
@@ -152,11 +151,6 @@ test("a cycle of balancers is warned about", () => {
 	expect(compileLab(input).locatedWarnings).toMatchObject([
 		{ cause: { code: "balancer-cycle" }, message: expect.stringContaining("front -> zone-a -> front") },
 	]);
-});
-
-test("only a lab with tiers records the new version", () => {
-	expect(balancerDefinition.versionIn?.(labPlan("tiers", {}, tiersLab({})).nodes)).toBe(3);
-	expect(balancerDefinition.versionIn?.(labPlan("front-door").nodes)).toBe(balancerDefinition.version);
 });
 
 test("a visitor whose node also runs a balancer is no upper tier, and waits for a server", () => {

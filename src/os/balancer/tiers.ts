@@ -1,9 +1,5 @@
-/** The rules for a balancer that is a server of another balancer. Pure. */
-import type { NamedNode } from "../../shared/lab/lab-context.ts";
-import { namedNodes } from "../../shared/lab/service-calls.ts";
 import type { HealthReport } from "../common/http/contract.ts";
 import type { Backend } from "./backend.ts";
-import { balancerService, balancerSettings } from "./config.ts";
 
 /**
  * A balancer's answer to a health check. It stands for its servers, so the tier above sends it as much work as they
@@ -24,11 +20,3 @@ export function reportHealth(backends: readonly Backend[]): HealthReport {
 
 /** A cookie names one server of each tier, so that the tiers do not overwrite each other's choice. */
 export const cookieNames = (cookie: string | undefined): readonly string[] => cookie?.split(" ") ?? [];
-
-export function hasTiers(nodes: readonly NamedNode[]): boolean {
-	const entryOf = ({ services }: NamedNode) => services.find(({ service }) => service === balancerService);
-	return nodes.some((node) => {
-		const entry = entryOf(node);
-		return entry !== undefined && namedNodes(nodes, node.name, balancerSettings, entry.config).some(entryOf);
-	});
-}

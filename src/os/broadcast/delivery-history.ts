@@ -109,11 +109,8 @@ export class DeliveryHistory {
 		return history;
 	}
 
-	/** @returns whether the message was unknown */
-	register({ sender, number }: MessageId): boolean {
-		const isNew = number > (this.#posted.get(sender) ?? 0);
-		if (isNew) this.#posted.set(sender, number);
-		return isNew;
+	register({ sender, number }: MessageId): void {
+		if (number > (this.#posted.get(sender) ?? 0)) this.#posted.set(sender, number);
 	}
 
 	onNodeEvent({ node, kind }: NodeEvent): void {

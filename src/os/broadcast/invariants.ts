@@ -29,7 +29,6 @@ class CausalOrder implements InvariantFold {
 	readonly #suspicions = new RecentMap<string, string>();
 	readonly #describe: MessageNamer;
 	#isAnyDelivered = false;
-	#hasUnpublishedStep = false;
 
 	constructor(cluster: ClusterView) {
 		this.#history = new DeliveryHistory(cluster);
@@ -38,10 +37,6 @@ class CausalOrder implements InvariantFold {
 
 	undecided(): string | null {
 		return this.#isAnyDelivered ? null : "no member delivered a message of another one";
-	}
-
-	differsFromVersion(): boolean {
-		return this.#hasUnpublishedStep;
 	}
 
 	onNodeEvent(event: NodeEvent): null {
@@ -68,7 +63,6 @@ class CausalOrder implements InvariantFold {
 			for (const cause of member.gapsUpTo({ sender, number })) {
 				const violation = `${node} delivered ${this.#describe(message)} before ${this.#describe(cause)}, which is one of its causes`;
 				if (!member.mayHaveSaved(cause)) return violation;
-				this.#hasUnpublishedStep = true;
 				this.#suspicions.set(`${node} ${idOf(cause)}`, violation);
 			}
 		}
@@ -78,10 +72,8 @@ class CausalOrder implements InvariantFold {
 	#learn(node: string, published: MessageId, unpublished: readonly MessageId[]): void {
 		const past = this.#memberPasts.get(node) ?? new Map<number, number>();
 		this.#memberPasts.set(node, past);
-		this.#hasUnpublishedStep ||= unpublished.length > 0;
 		for (const message of [...unpublished, published]) {
 			const causes = this.#messagePasts.get(idOf(message));
-			this.#hasUnpublishedStep ||= causes === undefined && this.#history.members[message.sender] !== node;
 			for (const [sender, number] of [...(causes ?? []), [message.sender, message.number] as const])
 				past.set(sender, Math.max(number, past.get(sender) ?? 0));
 		}
@@ -92,7 +84,6 @@ class AllDelivered implements InvariantFold {
 	readonly #history: DeliveryHistory;
 	readonly #describe: MessageNamer;
 	#undecided: string | null = noPostReason;
-	#hasUnpublishedStep = false;
 
 	constructor(cluster: ClusterView) {
 		this.#history = new DeliveryHistory(cluster);
@@ -101,10 +92,6 @@ class AllDelivered implements InvariantFold {
 
 	undecided(): string | null {
 		return this.#undecided;
-	}
-
-	differsFromVersion(): boolean {
-		return this.#hasUnpublishedStep;
 	}
 
 	onNodeEvent(event: NodeEvent): null {
@@ -117,12 +104,12 @@ class AllDelivered implements InvariantFold {
 		this.#undecided = null;
 		if (isFact(fact, messagePosted)) {
 			this.#history.register(fact.value);
-			if (member.onPost(fact.value).length > 0) this.#hasUnpublishedStep = true;
+			member.onPost(fact.value);
 		}
 		if (!isFact(fact, messageDelivered)) return null;
 		if (member.has(fact.value)) return `${fact.node} delivered ${this.#describe(fact.value)} twice`;
-		if (this.#history.register(fact.value)) this.#hasUnpublishedStep = true;
-		if (member.onDelivery(fact.value).length > 0) this.#hasUnpublishedStep = true;
+		this.#history.register(fact.value);
+		member.onDelivery(fact.value);
 		return null;
 	}
 
@@ -141,7 +128,6 @@ class AllDelivered implements InvariantFold {
 		if (missing.size > 0)
 			return `${pluraliseUngrouped(missing.size, "message has", "messages have")} not reached all members`;
 		this.#undecided ??= doubt;
-		this.#hasUnpublishedStep ||= doubt !== null;
 		return null;
 	}
 }

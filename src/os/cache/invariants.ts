@@ -91,9 +91,6 @@ class FreshReads extends StaleHits {
 class BoundedStaleness extends StaleHits {
 	readonly #limitsUs: ReadonlyMap<string, number>;
 	readonly #changes: CommittedChanges;
-	/** The first version counted from the moment at which a web server had the database's answer. */
-	readonly #answered = new ReportedWrites();
-	#hasDiffered = false;
 
 	constructor(cluster: ClusterView) {
 		super();
@@ -107,8 +104,6 @@ class BoundedStaleness extends StaleHits {
 
 	override onFact(fact: Fact): string | null {
 		this.#changes.onFact(fact);
-		if (isFact(fact, itemWritten) && fact.value.step === "saved")
-			this.#answered.add(fact.value.key, { version: fact.value.version, atUs: fact.atUs });
 		return super.onFact(fact);
 	}
 
@@ -128,13 +123,7 @@ class BoundedStaleness extends StaleHits {
 		const { entries } = this.#changes;
 		const change = this.#changes.heldOf(hit.item).find((held) => held.count > hit.version && entries.hasCopy(held));
 		const newer = change && { version: change.count, atUs: change.committedUs ?? hit.atUs };
-		// After a violation in both versions, the result no longer changes.
-		if (this.affectedCount() === 0) this.#hasDiffered ||= isTooOld(newer) !== isTooOld(this.#answered.firstAfter(hit));
 		return isTooOld(newer) ? newer : undefined;
-	}
-
-	differsFromVersion(version: number): boolean {
-		return this.#changes.entries.hasRestoredLog || (version === 1 && this.#hasDiffered);
 	}
 }
 

@@ -27,7 +27,6 @@ import {
 	requestMessage,
 } from "../common/http/contract.ts";
 import { eitherStore } from "../database/store-client.ts";
-import { hasShortPatience } from "../database/store-client-versions.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { type CartResult, type CartStorage, type Change, DatabaseCarts, MemoryCarts } from "./cart-storage.ts";
 import { type CartContent, cartPath, isCartRequest, withItem, withoutItem } from "./contract.ts";
@@ -189,9 +188,7 @@ class CartServer {
 
 export const cartServerDefinition: ServiceDefinition = {
 	name: "cart-server",
-	version: 2,
-	// Version 2 forgot between requests which servers had failed. The next version for all labs is 4.
-	versionIn: (nodes) => (hasShortPatience(nodes, "cart-server") ? 3 : 2),
+	version: 3,
 	names: [requestMessage, healthMessage, ...storeClientNames, cartKept, cartShelf],
 	errorReplies: httpErrorReplies,
 	settings,

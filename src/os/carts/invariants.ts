@@ -18,13 +18,8 @@ function nothingLost(): InvariantFold {
 	const inherited = new Map<string, number>();
 	let isAnySeenAgain = false;
 	let lossAfterRestart: string | null = null;
-	let isReported = false;
 	return {
-		differsFromVersion: () => isReported,
-		end() {
-			isReported = lossAfterRestart !== null;
-			return lossAfterRestart;
-		},
+		end: () => lossAfterRestart,
 		onNodeEvent({ node, kind }) {
 			if (kind !== "crashed") return null;
 			for (const [cartKey, items] of confirmed)

@@ -31,7 +31,6 @@ function startAtomic(cluster: ClusterView): InvariantFold {
 	const coordinator = cluster.nodesWith("commit")[0]?.name;
 	return new WithUnpublishedFacts(new Atomic(), {
 		folder: logFolder,
-		sinceVersion: 2,
 		factOf(node, record) {
 			const [transaction, outcome] = record as readonly [number, ParticipantState];
 			if (node !== coordinator || !isDecided(outcome)) return null;

@@ -10,7 +10,6 @@
 
 import type { NodeContext, Service, ServiceDefinition, Task, Timer } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
-import { listInstances } from "../../shared/plan/plan.ts";
 import { parseRateRequest, visitorRateMax } from "../../shared/plan/visitor-rate.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { endlessConfig } from "../common/config/endless.ts";
@@ -212,9 +211,7 @@ class Crowd {
 
 export const crowdDefinition: ServiceDefinition = {
 	name: "crowd",
-	version: 1,
-	// The call ids of version 1 never named their crowd. The next version for all labs is 3.
-	versionIn: (nodes) => (namesCaller(callPathsOf({ nodesWith: (service) => listInstances(nodes, service) })) ? 2 : 1),
+	version: 2,
 	names: [requestMessage, arrivalTimer, retryTimer, reportTimer, visitSpan, waitingMeasure],
 	freePlay: { config: endlessConfig, actions: [{ title: "Send a rush of visitors", request: "rush" }] },
 	faultRequests: [{ word: "rate" }],

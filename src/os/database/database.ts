@@ -1,8 +1,6 @@
 /** A key-value database with a primary and replicas for each shard: the definitions of its three services. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
-import type { NamedNode } from "../../shared/lab/lab-context.ts";
-import { listInstances } from "../../shared/plan/plan.ts";
 import { endlessConfig } from "../common/config/endless.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
@@ -16,7 +14,6 @@ import {
 	writeSpan,
 } from "./client.ts";
 import {
-	Layout,
 	type MonitorConfig,
 	monitorSettings,
 	readMonitorConfig,
@@ -49,17 +46,9 @@ import { heartbeatTimer, lagMeasure } from "./primary.ts";
 import { databaseBodies, inSyncMessage, messageNames, probeMessage } from "./protocol.ts";
 import { Server, serveSpan } from "./server.ts";
 
-/** In version 1, a replaced primary with an old shard map kept its clients. The next version for all labs is 3. */
-function versionIn(nodes: readonly NamedNode[]): number {
-	const layout = new Layout({ nodesWith: (service) => listInstances(nodes, service) });
-	const hasReplicas = layout.shards.some((shard) => layout.serversOf(shard).length > 1);
-	return layout.monitor !== null && layout.isSharded && hasReplicas ? 2 : 1;
-}
-
 export const serverDefinition: ServiceDefinition = {
 	name: serverService,
-	version: 1,
-	versionIn,
+	version: 2,
 	names: [
 		...messageNames,
 		...storeClientNames,

@@ -62,20 +62,10 @@ export class HeldEntries {
 	readonly #moves = new Map<string, readonly Move[]>();
 	readonly #failedDrives = new Set<string>();
 	#hasErasure = false;
-	#hasRestoredLog = false;
 
 	constructor(layout: Layout) {
 		this.#layout = layout;
 		this.#shards = new Map(layout.shards.flatMap((shard) => layout.serversOf(shard).map((name) => [name, shard])));
-	}
-
-	get hasFailedDrive(): boolean {
-		return this.#failedDrives.size > 0;
-	}
-
-	/** Whether a compaction has saved a wiped server's log, which the checks before version 3 counted as lost. */
-	get hasRestoredLog(): boolean {
-		return this.#hasRestoredLog;
 	}
 
 	/** A server that is down, and may or may not have the last log of its shard. */
@@ -95,7 +85,7 @@ export class HeldEntries {
 	}
 
 	/** Whether the server has lost its memory, and has no drive on which it could store an entry again. */
-	isDiskless(server: string): boolean {
+	#isDiskless(server: string): boolean {
 		return this.#failedDrives.has(server) && this.#erased.has(server);
 	}
 
@@ -142,7 +132,6 @@ export class HeldEntries {
 		if (wipe.hasLogStart && hasEntries) return false;
 		if (!hasEntries || this.#compactions.of(node) === "none") return this.#erase(node, shard);
 		this.#restored.add(node);
-		this.#hasRestoredLog = true;
 		// If the crash has undone the compaction after all, the log after the restart shows it.
 		this.#hasErasure = true;
 		return false;
@@ -164,11 +153,12 @@ export class HeldEntries {
 		this.#hasErasure = true;
 		const servers = this.#layout.serversOf(shard);
 		if (!servers.every((server) => this.#erased.has(server))) return false;
-		const cause = this.hasFailedDrive
-			? "every disk with a copy has failed or was wiped"
-			: servers.length === 1
-				? `the only copy was on the disk of ${node}, which was wiped`
-				: `the disks of all ${servers.length} servers that had a copy were wiped`;
+		const cause =
+			this.#failedDrives.size > 0
+				? "every disk with a copy has failed or was wiped"
+				: servers.length === 1
+					? `the only copy was on the disk of ${node}, which was wiped`
+					: `the disks of all ${servers.length} servers that had a copy were wiped`;
 		const epoch = (this.#lineages.get(shard)?.epoch ?? 1) + 1;
 		this.#lineages.set(shard, { epoch, history: [], cause, kind: "erased" });
 		return true;
@@ -177,7 +167,7 @@ export class HeldEntries {
 	#onRole(node: string, { role, shard, epoch }: FactValue<typeof roleChanged>): boolean {
 		const known = this.#lineages.get(shard);
 		if (role !== "primary") return false;
-		if (this.isDiskless(node)) return this.#onDisklessPrimary(node, shard);
+		if (this.#isDiskless(node)) return this.#onDisklessPrimary(node, shard);
 		const isNewer = epoch >= (known?.kind === "promoted" ? known.epoch + 1 : secondEpoch);
 		if (!isNewer && known?.kind !== "erased") return false;
 		const cause = known?.kind === "erased" ? known.cause : `${node} became the primary without it`;

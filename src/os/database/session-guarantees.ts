@@ -55,8 +55,6 @@ export class SessionGuarantee implements InvariantFold {
 	readonly #known = new Map<string, Map<string, Known>>();
 	#time = 0;
 	#isTested = false;
-	/** The first version dated only acknowledged writes. Null before a violation. */
-	#hasFirstVersionSeen: boolean | null = null;
 	#cited: readonly CitedRequest[] = [];
 
 	/** @param source the client's earlier requests that a read must not fall behind */
@@ -127,7 +125,6 @@ export class SessionGuarantee implements InvariantFold {
 		const { firstSent } = known.writes;
 		const isKnownAsOlder = read === null || (read.unacknowledged === 0 && read.lastAcknowledged < firstSent);
 		if (!isKnownAsOlder && !this.#isLastAppendedBefore(key, read, firstSent)) return null;
-		this.#hasFirstVersionSeen ??= isKnownAsOlder;
 		this.#cited = [request, known].map(({ calledUs }) => ({ client: node, calledUs }));
 		const before = `${node} ${this.#source === "write" ? "wrote" : "read"} “${known.writes.value}”`;
 		const after = read === null ? "no value" : `the older value “${read.value}”`;
@@ -138,10 +135,6 @@ export class SessionGuarantee implements InvariantFold {
 	#isLastAppendedBefore(key: string, { value, lastSent, lastAcknowledged }: Writes, time: number): boolean {
 		const appended = this.#appended.get(entryName(key, value));
 		return appended !== undefined && Math.max(appended, lastSent, lastAcknowledged) < time;
-	}
-
-	differsFromVersion(): boolean {
-		return this.#hasFirstVersionSeen === false;
 	}
 
 	requests(): readonly CitedRequest[] {

@@ -15,7 +15,6 @@ function lossFold(cluster: ClusterView): InvariantFold {
 	const wipes = new UnreportedWipes(cluster);
 	/** Set by `end`, if the coordinator's count of no lost stripes cannot be trusted. */
 	let unreportedNode: string | undefined;
-	let isLossUnreported = false;
 	const hidden = new HiddenNodes(cluster);
 	/** Set by `end`, if the coordinator's count of lost stripes cannot be trusted. */
 	let hiddenNode: string | undefined;
@@ -35,8 +34,6 @@ function lossFold(cluster: ClusterView): InvariantFold {
 				return `${coordinator} has not heard from ${hiddenNode}, which may still have the data`;
 			return unreportedNode === undefined ? null : `${unreportedNode} was wiped, and may not have reported it yet`;
 		},
-		differsFromVersion: (version) =>
-			hiddenNode !== undefined || (version === 1 && (isLossUnreported || unreportedNode !== undefined)),
 		onFact(fact: Fact): null {
 			coordinator = fact.node;
 			if (isFact(fact, stripesLost)) first ??= fact.value;
@@ -48,9 +45,8 @@ function lossFold(cluster: ClusterView): InvariantFold {
 		affectedCount: () => lost,
 		end(untilUs) {
 			unreportedNode = lost === 0 ? wipes.findAt(untilUs) : undefined;
-			isLossUnreported = lost === 0 && wipes.isEverythingWiped;
 			hiddenNode = wipes.isEverythingWiped ? undefined : hidden.findAt(untilUs);
-			if (isLossUnreported) return "the data is lost, because the drives of all nodes were wiped";
+			if (lost === 0 && wipes.isEverythingWiped) return "the data is lost, because the drives of all nodes were wiped";
 			if (lost === 0 || first === null || hiddenNode !== undefined) return null;
 			const examples = first.stripes.slice(0, 3).join(", ");
 			const begun =

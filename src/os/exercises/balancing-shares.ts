@@ -67,7 +67,6 @@ export function startSettledShares(cluster: ClusterView, cite: Cite): InvariantF
 	let settledCount = 0;
 	let firstAskedUs = Number.POSITIVE_INFINITY;
 	let faults: FaultState | null = null;
-	/** The first version trusted that no fault comes near `settled` or after it. */
 	let hasExcused = false;
 	const isExcused = (askedUs: number): boolean => {
 		const isDisturbed = calmSinceUs(faults, backendsOf(cluster)) + noticeUs > askedUs;
@@ -78,7 +77,6 @@ export function startSettledShares(cluster: ClusterView, cite: Cite): InvariantF
 		onFaults(latest) {
 			faults = latest;
 		},
-		differsFromVersion: () => hasExcused,
 		onFact(fact) {
 			if (isFact(fact, workDone)) workers.add(fact.value.id, fact.node);
 			if (!isFact(fact, visitEnded) || !fact.value.isSettled || fact.value.result === null) return null;
@@ -174,10 +172,6 @@ export class BurstShares implements InvariantFold {
 			...ids.slice(0, burstCitedMax).flatMap((first) => this.#requests.get(first) ?? []),
 		);
 		return `${size} requests came in a burst at ${formatNearestMs(startUs)}, and ${calm}. Of the running backends, ${shares}`;
-	}
-
-	differsFromVersion(): boolean {
-		return false;
 	}
 
 	undecided(): string | null {

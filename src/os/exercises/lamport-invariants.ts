@@ -102,8 +102,6 @@ function startStamped(cluster: ClusterView, cite: Cite): InvariantFold {
 	const settledUs = settledUsOf(cluster, lamportJudgeService);
 	const nodes = judgesAndNodes(cluster);
 	let hasStamp = false;
-	/** The first version of the basic rules trusted that no fault comes after `settled`. */
-	let hasExcused = false;
 	let faults: FaultState | null = null;
 	return {
 		onFact(fact) {
@@ -123,10 +121,8 @@ function startStamped(cluster: ClusterView, cite: Cite): InvariantFold {
 			const isTimeout = isExcusable || ageUs >= reportTimeoutUs;
 			const calmUs = Math.min(calmSinceUs(faults, nodes), fact.atUs);
 			const isExcused = isTimeout && settledUs !== null && calmUs > Math.max(settledUs, askedUs - startupUs);
-			hasExcused ||= isExcused;
 			return isExcused ? null : `at ${formatNearestMs(askedUs)}, ${problem}`;
 		},
-		differsFromVersion: () => hasExcused,
 		onNodeEvent: () => null,
 		onFaults(latest) {
 			faults = latest;

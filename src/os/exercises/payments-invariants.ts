@@ -81,8 +81,6 @@ class Answered implements InvariantFold {
 	readonly #cite: Cite;
 	#faults: FaultState | null = null;
 	#isDecided = false;
-	/** The first version of the basic rules trusted that no fault comes after `settled`. */
-	#hasExcused = false;
 
 	constructor(cluster: ClusterView, cite: Cite) {
 		this.#cite = cite;
@@ -127,13 +125,7 @@ class Answered implements InvariantFold {
 
 	/** For the basic rules: whether a fault has come or lasted after this time. */
 	#isExcused(sinceUs: number): boolean {
-		const isExcused = calmSinceUs(this.#faults, this.#nodes) > sinceUs;
-		this.#hasExcused ||= isExcused;
-		return isExcused;
-	}
-
-	differsFromVersion(): boolean {
-		return this.#hasExcused;
+		return calmSinceUs(this.#faults, this.#nodes) > sinceUs;
 	}
 
 	#judgeWait(wait: string, { atUs, ageUs }: { readonly atUs: number; readonly ageUs: number }): string | null {

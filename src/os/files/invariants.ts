@@ -65,7 +65,6 @@ function noneLost(cluster: ClusterView): InvariantFold {
 	/** A file whose record was lost with the store. It is reported at the end, unless a block is lost before. */
 	let namelessPath: string | undefined;
 	const crashLosses = new CrashLosses(history);
-	let isReported = false;
 
 	function findNameless(): void {
 		if (namelessPath !== undefined || !store.isErased) return;
@@ -119,10 +118,8 @@ function noneLost(cluster: ClusterView): InvariantFold {
 
 	return {
 		undecided: () => (isAnySaved ? null : nothingSaved),
-		differsFromVersion: () => isReported,
 		end() {
 			if (namelessPath === undefined) return null;
-			isReported = true;
 			return `${namelessPath} is lost, because every server of the store lost its log, with the names of the files`;
 		},
 		onNodeEvent(event) {
@@ -150,7 +147,6 @@ function noneLost(cluster: ClusterView): InvariantFold {
 				if (violation !== null) return violation;
 			}
 			const provenLoss = crashLosses.takeProven(declared);
-			isReported ||= provenLoss !== null;
 			return provenLoss;
 		},
 	};

@@ -9,7 +9,6 @@ import { usPerSecond } from "../../shared/units.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentFor } from "../common/content.ts";
 import { StoreClient } from "../database/store-client.ts";
-import { hasShortPatience } from "../database/store-client-versions.ts";
 import { rangeLimitMax } from "../store/contract.ts";
 import { blocksServiceName } from "./blocks/block-server.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
@@ -195,8 +194,7 @@ class User {
 
 export const filesUserDefinition: ServiceDefinition = {
 	name: "files-user",
-	version: 2,
-	versionIn: (nodes) => (hasShortPatience(nodes, "files-user") ? 3 : 2),
+	version: 3,
 	names: [...filesClientNames, thinkTimer, savedMeasure, openedMeasure],
 	settings,
 	needs: {

@@ -32,11 +32,6 @@ class NoLostOrder implements InvariantFold {
 	/** The record that the customer received, for each order. */
 	readonly #recordsByOrder = new Map<string, string>();
 	#database = "";
-	#hasDriveFailed = false;
-
-	differsFromVersion(): boolean {
-		return this.#hasDriveFailed;
-	}
 
 	undecided(): string | null {
 		return this.#acknowledged.size > 0 ? null : "no order was acknowledged";
@@ -45,7 +40,6 @@ class NoLostOrder implements InvariantFold {
 	onNodeEvent(event: NodeEvent): string | null {
 		const { node, kind } = event;
 		if (!erasesJournal(event) || node !== this.#database) return null;
-		this.#hasDriveFailed ||= kind === "driveFailed" && this.#records.size > 0;
 		this.#records.clear();
 		if (this.#acknowledged.size === 0) return null;
 		const orders = pluraliseUngrouped(this.#acknowledged.size, "acknowledged order");
@@ -91,7 +85,6 @@ class NoLostOrder implements InvariantFold {
 
 const savedWrites: JournalFacts = {
 	folder: journalFolder,
-	sinceVersion: 3,
 	factOf(node, stored) {
 		const record = stored as JournalRecord;
 		if (record.length === 1) return null;

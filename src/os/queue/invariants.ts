@@ -32,12 +32,6 @@ abstract class FateFold implements InvariantFold {
 
 	protected abstract onFate(fate: Fate, message: TrackedMessage): string | null;
 
-	protected abstract differsFromFirstVersion(): boolean;
-
-	differsFromVersion(version: number): boolean {
-		return this.fates.hasRestoredLog || (version === 1 && this.differsFromFirstVersion());
-	}
-
 	protected takeViolation(): string | null {
 		const violation = this.#violation;
 		this.#violation = null;
@@ -74,28 +68,16 @@ function describeLoss({ number, queue, hadEffect, state }: TrackedMessage): stri
 class LostMessages extends FateFold {
 	#hasAppend = false;
 	#lostCount = 0;
-	/** The first version took any entry for an effect. */
-	#hasLostEffect = false;
-	/** A message was spared when the losses were counted, which they are with each violation and at the end. */
-	#hasSparedInCount = false;
-
-	protected override takeViolation(): string | null {
-		const violation = super.takeViolation();
-		if (violation !== null) this.#hasSparedInCount ||= this.fates.hasSpared;
-		return violation;
-	}
 
 	protected onFate(fate: Fate, message: TrackedMessage): string | null {
 		this.#hasAppend = true;
 		if (fate !== "lost") return null;
 		this.#lostCount++;
-		this.#hasLostEffect ||= message.hadEffect;
 		return describeLoss(message);
 	}
 
 	end(untilUs: number): string | null {
 		this.fates.advanceTo(untilUs);
-		this.#hasSparedInCount ||= this.fates.hasSpared;
 		const [unnoticed] = this.fates.listUnnoticedLosses();
 		return this.takeViolation() ?? (unnoticed === undefined ? null : describeLoss(unnoticed));
 	}
@@ -107,11 +89,6 @@ class LostMessages extends FateFold {
 	affectedCount(): number {
 		return this.#lostCount + this.fates.listUnnoticedLosses().length;
 	}
-
-	protected differsFromFirstVersion(): boolean {
-		const hasSpared = this.#hasSparedInCount || this.fates.hasSpared;
-		return this.#hasLostEffect || hasSpared || this.fates.listUnnoticedLosses().length > 0;
-	}
 }
 
 const describeRepeat = ({ number, saving }: TrackedMessage): string =>
@@ -121,22 +98,10 @@ class RepeatedEffects extends FateFold {
 	readonly #repeated = new RecentMap<string, null>();
 	#hasEffect = false;
 	#repeatedCount = 0;
-	/** The first version counted the repeats that workers had heard of. */
-	readonly #heard = { ids: new RecentMap<string, null>(), count: 0, hasDiffered: false };
 
 	override onFact(fact: Fact): string | null {
-		const heard = this.#heard;
-		if (isFact(fact, workerStepped) && (fact.value.step === "saved" || fact.value.step === "skipped")) {
-			const { id, step, times } = fact.value;
-			this.#hasEffect = true;
-			if (step === "saved" && times !== 1 && !heard.ids.has(id)) {
-				heard.ids.set(id, null);
-				heard.count++;
-			}
-		}
-		const violation = super.onFact(fact);
-		heard.hasDiffered ||= heard.count !== this.#repeatedCount;
-		return violation;
+		this.#hasEffect ||= isFact(fact, workerStepped) && (fact.value.step === "saved" || fact.value.step === "skipped");
+		return super.onFact(fact);
 	}
 
 	protected onFate(fate: Fate, message: TrackedMessage): string | null {
@@ -158,10 +123,6 @@ class RepeatedEffects extends FateFold {
 	affectedCount(): number {
 		const unreported = this.fates.listUnreportedRepeats().filter(({ id }) => !this.#repeated.has(id));
 		return this.#repeatedCount + unreported.length;
-	}
-
-	protected differsFromFirstVersion(): boolean {
-		return this.#heard.hasDiffered || this.#heard.count !== this.affectedCount();
 	}
 }
 

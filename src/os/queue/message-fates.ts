@@ -22,8 +22,6 @@ const lateWriteUs = 2_000_000;
  */
 type LateWrite = "none" | "expected" | "stalled" | "unknown";
 
-const isSparing = (write: LateWrite): boolean => write === "stalled" || write === "unknown";
-
 /**
  * `dead`: it is a dead letter, and no worker is still at it. `returned`: a dead letter waits again.
  * `repeated`: it has taken effect once more.
@@ -46,8 +44,6 @@ export class MessageFates {
 	readonly #pausedServers = new Set<string>();
 	#resumedUs = 0;
 	#nowUs = 0;
-	/** Set only by `#judge`. */
-	#hasSpared = false;
 
 	constructor(layout: Layout, listener: FateListener) {
 		this.#listener = listener;
@@ -55,15 +51,6 @@ export class MessageFates {
 			onCommit: (change) => this.#onEffect(change),
 			onNewLog: () => this.#reviewEffects(),
 		});
-	}
-
-	/** Whether a stopped server or a lost removal has spared a message from counting as lost, or spares one now. */
-	get hasSpared(): boolean {
-		return this.#hasSpared || [...this.#messages.outstanding].some((message) => isSparing(this.#lateWriteOf(message)));
-	}
-
-	get hasRestoredLog(): boolean {
-		return this.#changes.entries.hasRestoredLog;
 	}
 
 	onFact(fact: Fact): void {
@@ -226,11 +213,8 @@ export class MessageFates {
 			return;
 		}
 		if (this.#changes.entries.hasDisklessPrimary) return;
-		const lateWrite = this.#lateWriteOf(message);
-		this.#hasSpared ||= isSparing(lateWrite);
-		if (lateWrite !== "none") return;
+		if (this.#lateWriteOf(message) !== "none") return;
 		if (this.#isStillStored(message)) {
-			this.#hasSpared = true;
 			this.#messages.moveTo(message, "owed");
 			return;
 		}

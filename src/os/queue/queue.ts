@@ -1,11 +1,9 @@
 /** A queue whose messages are in the database with a primary: the definitions of its two services. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
-import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { entryAppended, serverService } from "../database/fact-names.ts";
-import { hasSeveralDatabaseServers } from "../database/store-client-versions.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { Broker, deadMeasure, pollTimer, visibilityTimer, waitingMeasure } from "./broker.ts";
 import {
@@ -27,13 +25,9 @@ const databaseNeeds: ServiceNeeds = {
 	linksTo: [{ to: serverService }],
 };
 
-/** Version 1 forgot between requests which servers had failed. The next version for all labs is 3. */
-const versionIn = (nodes: readonly NamedNode[]): number => (hasSeveralDatabaseServers(nodes) ? 2 : 1);
-
 export const queueDefinition: ServiceDefinition = {
 	name: queueService,
-	version: 1,
-	versionIn,
+	version: 2,
 	names: [
 		...storeClientNames,
 		...queueInvariants.map(({ name }) => name),
@@ -66,8 +60,7 @@ export const queueDefinition: ServiceDefinition = {
 
 export const workerDefinition: ServiceDefinition = {
 	name: workerService,
-	version: 1,
-	versionIn,
+	version: 2,
 	names: [
 		...storeClientNames,
 		receiveMessage,

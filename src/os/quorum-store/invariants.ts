@@ -69,20 +69,12 @@ class NothingLost implements InvariantFold {
 	readonly #everStored = new Set<string>();
 	#isOver = false;
 	#lostCount = 0;
-	#hasDriveFailed = false;
 
 	onNodeEvent(event: NodeEvent): null {
 		if (!erasesJournal(event)) return null;
 		const { node, kind } = event;
-		const copyCount = this.#stored.size;
 		this.#forget(node, `its last copy was on the disk of ${node}, which ${kind === "wiped" ? "was wiped" : "failed"}`);
-		this.#hasDriveFailed ||= kind === "driveFailed" && this.#stored.size < copyCount;
 		return null;
-	}
-
-	/** The first version counted more copies, so it also passed if this one does. */
-	differsFromVersion(): boolean {
-		return this.#hasDriveFailed && this.#lostCount > 0;
 	}
 
 	#forget(node: string, cause?: string): void {
@@ -158,7 +150,6 @@ class Converges implements InvariantFold {
 	readonly #stored = new Map<string, Map<string, string>>();
 	readonly #cluster: ClusterView;
 	#hasTwoCopies = false;
-	#hasDriveFailed = false;
 
 	constructor(cluster: ClusterView) {
 		this.#cluster = cluster;
@@ -170,14 +161,8 @@ class Converges implements InvariantFold {
 
 	onNodeEvent(event: NodeEvent): null {
 		if (!erasesJournal(event)) return null;
-		const hasCopies = [...this.#stored.values()].some((byNode) => byNode.has(event.node));
-		this.#hasDriveFailed ||= event.kind === "driveFailed" && hasCopies;
 		this.#forget(event.node);
 		return null;
-	}
-
-	differsFromVersion(): boolean {
-		return this.#hasDriveFailed;
 	}
 
 	#forget(node: string): void {

@@ -3,15 +3,12 @@
  * belong there. Otherwise it is the basic shell (basic/), with one fixed command for each service of its lab.
  */
 import type { ServiceDefinition } from "../../core/node-api.ts";
-import { runsUnixShell } from "../../shared/plan/node-noun.ts";
 import { cartClientNames } from "../carts/client.ts";
 import { endlessConfig } from "../common/config/endless.ts";
-import { hasShortPatience } from "../database/store-client-versions.ts";
 import { playerClientNames } from "../edge/player-client.ts";
 import { filesClientNames } from "../files/client.ts";
 import { jobsClientNames } from "../jobs/client.ts";
 import { storeClientNames } from "../store/client-names.ts";
-import { hasListRequest } from "./basic/list-request.ts";
 import { basicSpanNames, Shell } from "./basic/shell.ts";
 import { readShellConfig, type ShellConfig, shellSettings } from "./config.ts";
 import { commandsKnown, lineTyped, withUnix } from "./fact-names.ts";
@@ -21,14 +18,7 @@ import { UnixShell, unixNames } from "./unix/unix-shell.ts";
 
 export const shellDefinition: ServiceDefinition = {
 	name: "shell",
-	version: 3,
-	// Version 3 forgot between requests which servers had failed, and 4 answered `ls -l` with "no files". The Unix
-	// shell had no Python up to 5. The next version for all labs is 7.
-	versionIn(nodes, requests) {
-		if (nodes.some(runsUnixShell)) return 6;
-		if (requests === undefined || hasListRequest(nodes, requests)) return 5;
-		return hasShortPatience(nodes, "shell") ? 4 : 3;
-	},
+	version: 6,
 	faultRequests: [{ word: "rm" }, { word: "kill" }],
 	names: [
 		...new Set([

@@ -17,20 +17,15 @@ interface Sum {
 class CompleteSnapshots implements InvariantFold {
 	readonly #open = new Map<number, Sum>();
 	#isAnyComplete = false;
-	#isNumberReused = false;
 	readonly #judge: (sum: Sum, part: Part) => string | null;
 
 	constructor(judge: (sum: Sum, part: Part) => string | null) {
 		this.#judge = judge;
 	}
 
-	differsFromVersion(): boolean {
-		return this.#isNumberReused;
-	}
-
 	onFact(fact: Fact): string | null {
 		// A restarted first branch uses its numbers again, and the earlier parts belong to another snapshot.
-		if (isFact(fact, snapshotBegun) && this.#open.delete(fact.value.snapshot)) this.#isNumberReused = true;
+		if (isFact(fact, snapshotBegun)) this.#open.delete(fact.value.snapshot);
 		if (!isFact(fact, partFinished)) return null;
 		const part = fact.value;
 		const sum = this.#open.get(part.snapshot) ?? { parts: 0, money: 0, markers: 0 };
@@ -56,10 +51,6 @@ class AllFinish implements InvariantFold {
 
 	get #unfinished(): readonly number[] {
 		return [...new Set([...this.#missing.keys(), ...this.#abandoned])];
-	}
-
-	differsFromVersion(): boolean {
-		return this.#unfinished.length > this.#missing.size;
 	}
 
 	onFact(fact: Fact): null {

@@ -9,7 +9,6 @@ import { endlessConfig, endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { think } from "../common/config/think-time.ts";
 import { eitherStore, StoreClient } from "../database/store-client.ts";
-import { hasShortPatience } from "../database/store-client-versions.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { keyLengthMax, type Transaction, type Versioned } from "../store/contract.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
@@ -234,9 +233,7 @@ class Load {
 
 export const storeLoadDefinition: ServiceDefinition = {
 	name: "store-load",
-	version: 3,
-	// Version 3 forgot between requests which servers had failed. The next version for all labs is 5.
-	versionIn: (nodes) => (hasShortPatience(nodes, "store-load") ? 4 : 3),
+	version: 4,
 	names: [...storeClientNames, thinkTimer, requestSpan, requestSent, answerReceived],
 	settings,
 	needs: {

@@ -192,10 +192,6 @@ class StoreLinearizable extends Linearizable {
 	override finding(): Finding | null {
 		return this.#isLossUnseen ? null : super.finding();
 	}
-
-	differsFromVersion(): boolean {
-		return this.#isLossUnseen;
-	}
 }
 
 export const storeInvariants: readonly Invariant[] = [

@@ -15,7 +15,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
-import { isUnixShell, runsUnixShell } from "../../shared/plan/node-noun.ts";
+import { isUnixShell } from "../../shared/plan/node-noun.ts";
 import { storeServiceName } from "../raft/fact-names.ts";
 import { raftInvariants } from "../raft/invariants.ts";
 import { RaftServer, raftNames } from "../raft/server.ts";
@@ -156,9 +156,7 @@ function isForward(body: PlainValue): boolean {
 
 export const storeDefinition: ServiceDefinition = {
 	name: storeServiceName,
-	version: 4,
-	// The next version for all labs is 6.
-	versionIn: (nodes) => (nodes.some(runsUnixShell) ? 5 : 4),
+	version: 5,
 	faultRequests: [{ word: "remove", repair: "voter" }],
 	names: [
 		...raftNames,

@@ -24,16 +24,13 @@ import type {
 	Signal,
 	Task,
 } from "../../core/node-api.ts";
-import { asMap } from "../../shared/encoding/plain-value.ts";
 import { formatDrainAnswer } from "../../shared/events/recorded-texts.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
-import { listInstances } from "../../shared/plan/plan.ts";
 import { cacheClientNames, getMessage } from "../cache/client.ts";
 import { dependencyChanged } from "../common/fact-names.ts";
 import { Fifo } from "../common/fifo.ts";
-import { callPathsOf, isRelayed, namesCaller } from "../common/http/call-ids.ts";
+import { callPathsOf, isRelayed } from "../common/http/call-ids.ts";
 import {
 	type HealthReport,
 	type HttpRequest,
@@ -47,7 +44,6 @@ import {
 import { drawWorkUs } from "../common/http/work.ts";
 import type { Inspected } from "../common/inspection.ts";
 import { serverService } from "../database/fact-names.ts";
-import { hasSeveralDatabaseServers } from "../database/store-client-versions.ts";
 import { appendMessage } from "../queue/contract.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { Application } from "./application.ts";
@@ -243,24 +239,9 @@ function findOptionalNames(given: PlainValue): readonly string[] {
 	];
 }
 
-/**
- * Version 2 put its sender's name before a call id, and forgot between requests which database servers had failed. The
- * next version for all labs is 4.
- */
-function versionIn(nodes: readonly NamedNode[]): number {
-	const paths = callPathsOf({ nodesWith: (service) => listInstances(nodes, service) });
-	const hasOtherIds =
-		namesCaller(paths) || (paths.callerCount > 0 && (paths.hasApplication || paths.balancerCount > 1));
-	const usesDatabase = listInstances(nodes, "web-server").some(
-		({ config }) => (asMap(config).database ?? "none") !== "none",
-	);
-	return hasOtherIds || (usesDatabase && hasSeveralDatabaseServers(nodes)) ? 3 : 2;
-}
-
 export const webServerDefinition: ServiceDefinition = {
 	name: "web-server",
-	version: 2,
-	versionIn,
+	version: 3,
 	faultRequests: [{ word: "drain", repair: "undrain" }],
 	names: [requestMessage, healthMessage],
 	optionalNames: findOptionalNames,

@@ -463,5 +463,3 @@ export const eventKindById: readonly (EventKind | undefined)[] = (() => {
 
 /** Version of the whole table; increment it when a kind is added or changed. */
 export const eventSchemaVersion = 5;
-/** The table without `nodeSwitchedOn`, which describes every run without spares. */
-export const eventSchemaVersionWithoutSpares = 4;

@@ -3,8 +3,6 @@
  * identity. Pure.
  */
 
-import { withoutLaterOptions } from "./later-options.ts";
-
 const isBlank = (line: string | undefined): boolean => line?.trim() === "";
 const isIndented = (line: string | undefined): boolean => line?.startsWith(" ") === true;
 
@@ -27,7 +25,5 @@ function withoutSection(labText: string, key: string): string {
 
 export const withoutPresentation = (labText: string): string => ["card", "drawing"].reduce(withoutSection, labText);
 
-/** The text that identifies a lab among the sessions and batches of all releases. */
-export const identityText = (labText: string): string => withoutLaterOptions(withoutPresentation(labText));
-
-export const isSameExceptPresentation = (a: string, b: string): boolean => identityText(a) === identityText(b);
+export const isSameExceptPresentation = (a: string, b: string): boolean =>
+	withoutPresentation(a) === withoutPresentation(b);

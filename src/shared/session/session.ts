@@ -8,15 +8,12 @@ import type { JsonValue } from "../encoding/canonical-json.ts";
 import { type CommandOrigin, type EventKind, eventKinds, eventSchema } from "../events/event-schema.ts";
 import type { Curve } from "../view/curve.ts";
 
-/** File format version. Add a version when an older program could not read a new file. */
-export const sessionFormatVersion = 2;
-/** Only for a session with a WebAssembly module, so that older programs go on reading all others. */
+/**
+ * File format version. Add a version when an older program could not read a new file. Version 3 adds WebAssembly
+ * modules, 4 `skip` commands, 5 spares, and 6 attachments.
+ */
+export const sessionFormatVersion = 6;
 export const moduleSessionFormatVersion = 3;
-/** Only for a session with a `skip` command, which older programs cannot repeat. */
-export const skipSessionFormatVersion = 4;
-/** Only for a session with spares, which older programs would show as starting. */
-export const spareSessionFormatVersion = 5;
-/** Only for a session with an attachment, whose command older programs would take for text. */
 export const attachmentSessionFormatVersion = 6;
 
 /**
@@ -57,7 +54,7 @@ export function storedKinds(detail: SessionDetail): Uint8Array {
 
 /** Identifies a run and how it was produced. Written once, when the session is created. */
 export interface SessionHeader {
-	/** Format version at recording time. A format 1 file is upgraded when it is written to. */
+	/** Format version at recording time. An older file is upgraded when it is written to. */
 	readonly formatVersion: number;
 	/** Version of the kernel. */
 	readonly engineVersion: number;

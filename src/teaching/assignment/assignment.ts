@@ -8,13 +8,9 @@ import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
-import { detachFiles } from "../../shared/program/attached-files.ts";
-import { isPythonPath } from "../../shared/program/source-path.ts";
 import { fileKinds, recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
 import { contentId, edition } from "../lesson/editions/history.ts";
-import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson, lessonBlock, lessonLimits } from "../lesson/lesson.ts";
-import { formatsNeededBy } from "../lesson/needed-formats.ts";
 import { picturesSchema } from "../lesson/pictures/pictures.ts";
 import { deadlineSchema } from "./deadline.ts";
 
@@ -46,13 +42,10 @@ export const assignmentLimits = {
  * tasks. Version 13 adds the `hasFixedOrder` of choices and predictions, and the `marks` of a key's backup.
  * Version 14 adds `isSearchOff`, `rescheduledMs`, and the release of the answers among those marks.
  */
-const assignmentVersion = 14;
-/** The first version with `editionIds` and `revisions`. Every new key and edition has at least this one. */
+export const assignmentVersion = 14;
+/** The first version with `editionIds` and `revisions`. */
 export const lineageVersion = 11;
 const version = z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, lineageVersion, 12, 13, assignmentVersion]);
-type Version = Infer<typeof version>;
-
-export const newestVersion = (...versions: readonly Version[]): Version => Math.max(...versions) as Version;
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 export const groupSize = z.int().min(1).max(assignmentLimits.groupSize);
@@ -176,20 +169,6 @@ export const answerKeySchema = z.strictObject({
 });
 export type AssignmentKey = Infer<typeof answerKeySchema>;
 export type KeyPart = AssignmentKey["parts"][number];
-
-/** The lowest version that holds the parts. At least 6, because earlier releases would not enforce the group size. */
-export function assignmentVersionFor(
-	parts: Assignment["parts"],
-	{ areSolversOff = false, hasRichText = false } = {},
-): Assignment["version"] {
-	const lessons = parts.flatMap(({ cases }) => cases.map((assigned) => assigned.lesson));
-	const ofBlocks = lessons.flatMap(formatsNeededBy).map((since) => since.assignmentVersion as Version);
-	if (ofBlocks.length > 0) return newestVersion(...new Set(ofBlocks));
-	if (areSolversOff || hasRichText) return 9;
-	if (lessons.some(({ steps }) => programBlocksOf(steps).some(isDesign))) return 8;
-	const labs = lessons.flatMap((assigned) => Object.values(assigned.labs ?? {}));
-	return labs.some((lab) => [...detachFiles(lab).files.keys()].some(isPythonPath)) ? 7 : 6;
-}
 
 interface ReadOptions<Schema extends z.ZodType> {
 	readonly kind: "assignment" | "key" | "course";

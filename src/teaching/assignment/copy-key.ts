@@ -5,7 +5,7 @@ import { optionTexts } from "../lesson/editions/layout.ts";
 import { pairTexts } from "../lesson/editions/next-edition.ts";
 import type { Lesson } from "../lesson/lesson.ts";
 import { findKind } from "../lesson/questions/question-kinds.ts";
-import { type AssignmentKey, assignmentVersionFor, type KeyPart, lineageVersion, newestVersion } from "./assignment.ts";
+import { type AssignmentKey, assignmentVersion, type KeyPart } from "./assignment.ts";
 import { withWritten, writtenQuestion } from "./correction/stored-part.ts";
 import { arrangeOptions, hasOptions } from "./option-order.ts";
 import { findQuestion, mapBlocks, mapQuestions, withoutAnswers } from "./questions.ts";
@@ -54,11 +54,9 @@ export function withoutEditions(key: AssignmentKey): AssignmentKey {
 	const parts = assignment.parts.map((part, index) =>
 		deriveAskedPart(part, required(key.parts[index], "a part"), assignment.id),
 	);
-	const version = newestVersion(assignment.version, assignmentVersionFor(parts));
 	return {
 		...rest,
-		version: newestVersion(lineageVersion, key.version, version),
-		assignment: { ...assignment, version, parts },
+		assignment: { ...assignment, parts },
 		parts: key.parts.map(({ superseded: _superseded, parallel: _parallel, ...part }) => part),
 	};
 }
@@ -67,5 +65,6 @@ export function withoutEditions(key: AssignmentKey): AssignmentKey {
 export function copyKey(key: AssignmentKey, id: string): AssignmentKey {
 	const { revisions: _, fullPoints: __, ...rest } = key;
 	const parts = key.parts.map(({ formerSources: _sources, ...part }) => rearrange(part));
-	return withSearchLock(withoutEditions({ ...rest, assignment: { ...key.assignment, id }, parts }));
+	const assignment: AssignmentKey["assignment"] = { ...key.assignment, version: assignmentVersion, id };
+	return withSearchLock(withoutEditions({ ...rest, version: assignmentVersion, assignment, parts }));
 }

@@ -1,7 +1,5 @@
 /** Stamps changes of the deadline, which make no new edition, so that an older file cannot undo them. Pure. */
-import { type Assignment, type AssignmentKey, newestVersion } from "./assignment.ts";
-
-const stampVersion = 14;
+import type { Assignment, AssignmentKey } from "./assignment.ts";
 
 /** Zero for a deadline that has never changed. */
 export const rescheduledMsOf = ({ rescheduledMs = 0 }: Assignment): number => rescheduledMs;
@@ -10,11 +8,7 @@ export const rescheduledMsOf = ({ rescheduledMs = 0 }: Assignment): number => re
 export function withDeadlineStamp(key: AssignmentKey, rescheduledMs: number): AssignmentKey {
 	const { assignment } = key;
 	if (rescheduledMs <= rescheduledMsOf(assignment)) return key;
-	return {
-		...key,
-		version: newestVersion(key.version, stampVersion),
-		assignment: { ...assignment, version: newestVersion(assignment.version, stampVersion), rescheduledMs },
-	};
+	return { ...key, assignment: { ...assignment, rescheduledMs } };
 }
 
 /** Makes the key's deadline win over the stamped ones of the other keys, whatever the clocks said. */

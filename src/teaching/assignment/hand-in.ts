@@ -5,9 +5,8 @@
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import type { SessionFieldKey } from "../../shared/session/session.ts";
 import { contentId, edition } from "../lesson/editions/history.ts";
-import { isStamped } from "../lesson/editions/layout.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
-import { type ActionLog, actionLog, namesLanguage } from "../lesson/progress/action-log.ts";
+import { actionLog } from "../lesson/progress/action-log.ts";
 import { type Assignment, assignmentId, assignmentLimits } from "./assignment.ts";
 
 export const handInField: SessionFieldKey = { subject: "session", of: 0, name: "handIn" };
@@ -68,22 +67,16 @@ const handInLesson = z.strictObject({
 
 /**
  * Version 3 adds `code` actions, and version 4 their languages. Version 5 adds `edition`, and the stamps of actions.
- * Version 6 adds `editionId`.
+ * Version 6 adds `editionId`, and version 7 `versions`.
  */
-export const handInVersion = 6;
-
-/** The lowest version that holds the actions, so that earlier releases can mark the hand-in. */
-export function handInVersionFor(header: HandInEdition, actions: ActionLog): 2 | 3 | 4 | 5 | 6 {
-	if (header.editionId !== undefined) return handInVersion;
-	if (header.edition !== undefined || actions.some(isStamped)) return 5;
-	if (actions.some(namesLanguage)) return 4;
-	return actions.some(({ kind }) => kind === "code") ? 3 : 2;
-}
+export const handInVersion = 7;
 
 export const handInSchema = z.discriminatedUnion("version", [
 	handInHeader.extend({ version: z.literal(1), answers: list(format1Answer, assignmentLimits.parts * 100) }),
 	handInHeader.extend({
-		version: z.literal([2, 3, 4, 5, handInVersion]),
+		version: z.literal([2, 3, 4, 5, 6, handInVersion]),
+		/** Those of the student's services and invariants that are above 1. The tests of programs have no recording. */
+		versions: z.record(text(200), z.int().min(1)).optional(),
 		lessons: list(handInLesson, assignmentLimits.parts),
 	}),
 ]);

@@ -9,10 +9,9 @@ import {
 	type AssignmentChange,
 	type AssignmentKey,
 	assignmentLimits,
-	assignmentVersionFor,
+	assignmentVersion,
 	editionOf,
 	lineageVersion,
-	newestVersion,
 } from "./assignment.ts";
 import { readKeyValues } from "./correction/key-values.ts";
 import { rescheduledMsOf, withLatestDeadline } from "./deadline-order.ts";
@@ -55,7 +54,6 @@ export function nextEdition(former: Assignment, { changes, title, parts, quorate
 	const id = contentIdOf({ former: editionIdIn(former, edition - 1), title, parts });
 	return {
 		...former,
-		version: newestVersion(lineageVersion, former.version, assignmentVersionFor(parts)),
 		edition,
 		editionIds: [...(former.editionIds ?? []), id],
 		changes: [...(former.changes ?? []), ...changes.map((change) => ({ edition, ...change }))],
@@ -82,7 +80,8 @@ function listReplacedIds(former: AssignmentKey, { by: next }: { readonly by: Ass
 
 /**
  * Completes a change of a key: records that it was made from the former keys, and which of their values it replaces.
- * Returns the first of them if nothing has changed.
+ * Returns the first of them if nothing has changed. Otherwise the key gets the newest format, and so does its
+ * assignment if that has changed. A format is part of the content id, so nothing else may raise it.
  */
 export function reviseKey(next: AssignmentKey, ...formerKeys: readonly AssignmentKey[]): AssignmentKey {
 	const [only, ...others] = formerKeys;
@@ -90,9 +89,13 @@ export function reviseKey(next: AssignmentKey, ...formerKeys: readonly Assignmen
 	const revisions = new Set(
 		formerKeys.flatMap((key) => [...(key.revisions ?? []), ...listReplacedIds(key, { by: next }), contentIdOf(key)]),
 	);
-	const version = newestVersion(lineageVersion, next.assignment.version, ...formerKeys.map((key) => key.version));
-	const revised = { ...next, version, revisions: [...revisions].slice(-assignmentLimits.revisions) };
-	return withLatestDeadline(revised, formerKeys);
+	const revised = withLatestDeadline(
+		{ ...next, version: assignmentVersion, revisions: [...revisions].slice(-assignmentLimits.revisions) },
+		formerKeys,
+	);
+	const assignmentJson = canonicalJson(revised.assignment);
+	const isKnown = formerKeys.some(({ assignment }) => canonicalJson(assignment) === assignmentJson);
+	return isKnown ? revised : { ...revised, assignment: { ...revised.assignment, version: assignmentVersion } };
 }
 
 export function compareKeys(opened: AssignmentKey, { to: known }: { readonly to: AssignmentKey }): Relation {

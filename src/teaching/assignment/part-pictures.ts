@@ -4,10 +4,7 @@
  */
 
 import type { Lesson } from "../lesson/lesson.ts";
-import { type Pictures, type PicturesField, picturesUsedBy, textsIn } from "../lesson/pictures/pictures.ts";
-import { blockTexts } from "../lesson/text/expressions.ts";
-import { hasFormula } from "../lesson/text/formula-syntax.ts";
-import { findBraces, isValueExpression } from "../lesson/text/lesson-text.ts";
+import { type Pictures, type PicturesField, picturesUsedBy } from "../lesson/pictures/pictures.ts";
 
 export const withoutPictures = ({ pictures: _, ...lesson }: Lesson): Lesson => lesson;
 
@@ -18,13 +15,6 @@ export function picturesOfCases(cases: readonly Lesson[], stored: Pictures = {})
 	const available = cases.flatMap(({ pictures = {} }) => Object.entries(pictures));
 	const unstored = available.filter(([name]) => !(name in stored));
 	return picturesUsedBy(cases.map(displayedParts), Object.fromEntries(unstored));
-}
-
-/** Whether the lesson has a formula or literal braces, which releases before format 9 would take for values. */
-export function hasNewTextSyntax(lesson: Lesson): boolean {
-	const texts = lesson.steps.flatMap(({ heading, blocks }) => [heading, ...textsIn(blocks.map(blockTexts))]);
-	const hasLiteralBraces = texts.flatMap(findBraces).some(({ expression }) => !isValueExpression(expression));
-	return hasLiteralBraces || textsIn(displayedParts(lesson)).some(hasFormula);
 }
 
 interface KeyPictures {

@@ -6,6 +6,7 @@
 
 import { parseDelayedCommand } from "../../shared/command/delayed-command.ts";
 import { required } from "../../shared/errors.ts";
+import type { SessionHeader } from "../../shared/session/session.ts";
 import { splitPoints } from "../lesson/criterion-points.ts";
 import { isDesign } from "../lesson/exercise.ts";
 import type { BlockOf } from "../lesson/lesson.ts";
@@ -69,8 +70,8 @@ export interface QuestionMark {
 	readonly isUnseen?: true | undefined;
 	/** The student's version of Quorate may have given the answer another result, so the teacher decides. */
 	readonly hasVersionMismatch?: true | undefined;
-	/** For a program until it is tested: its test must look for corrections since this release. Never stored. */
-	readonly earlierRelease?: string | undefined;
+	/** For a program until it is tested: the student's versions, unless they are the present ones. Never stored. */
+	readonly otherVersions?: Pick<SessionHeader, "engineVersion" | "serviceVersions"> | undefined;
 }
 
 /** The outcome of one test of a student's program. The texts are plain, and can contain text that it produced. */

@@ -1,9 +1,6 @@
 /** Turns off "Find a failure" in a new assignment whose tasks it could solve. Pure. */
-import { type AssignmentKey, newestVersion } from "./assignment.ts";
+import type { AssignmentKey } from "./assignment.ts";
 import { qualifiedQuestionId, questionsOf } from "./questions.ts";
-
-/** Earlier releases refuse this version, instead of leaving the tool on. */
-const searchLockVersion = 14;
 
 function hasPointsForTask({ parts, points }: AssignmentKey): boolean {
 	const lessons = parts.flatMap(({ cases }) => cases);
@@ -15,9 +12,5 @@ function hasPointsForTask({ parts, points }: AssignmentKey): boolean {
 export function withSearchLock(key: AssignmentKey): AssignmentKey {
 	const { assignment } = key;
 	if (assignment.areSolversOff === true || !hasPointsForTask(key)) return key;
-	return {
-		...key,
-		version: newestVersion(key.version, searchLockVersion),
-		assignment: { ...assignment, version: newestVersion(assignment.version, searchLockVersion), isSearchOff: true },
-	};
+	return { ...key, assignment: { ...assignment, isSearchOff: true } };
 }

@@ -12,7 +12,6 @@ import { hiddenNameOf } from "../lesson/pictures/hidden-names.ts";
 import { withAddresses } from "../lesson/pictures/load-pictures.ts";
 import type { Course, CourseContent } from "./course.ts";
 import { describeLostWork, describeMisplacedOptions, pairEditions } from "./lesson-editions.ts";
-import { describeReleaseForCourse } from "./needed-release.ts";
 
 /** An error prevents saving. */
 export const courseFinding = z.strictObject({ severity: z.enum(["error", "warning"]), message: text(65_536) });
@@ -108,7 +107,6 @@ export function reviewCourse(course: CourseContent, context: ReviewContext): rea
 		...assignments.flatMap((assignment) => reviewAssignment(assignment, lessons, context)),
 		...pairEditions(lessons, previous).flatMap(describeLostWork).map(warning),
 		...describeMisplacedOptions(lessons, previous).map(warning),
-		...describeReleaseForCourse(course).map(warning),
 	];
 	return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

@@ -10,7 +10,6 @@ import { deadlineSchema } from "../assignment/deadline.ts";
 import { lessonHistory } from "../lesson/editions/history.ts";
 import { codeDigest } from "../lesson/exercise.ts";
 import { lesson } from "../lesson/lesson.ts";
-import { formatsNeededBy } from "../lesson/needed-formats.ts";
 
 export const courseLimits = {
 	items: 200,
@@ -68,23 +67,6 @@ export type Course = Infer<typeof courseFields>;
 
 export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignments" | "omittedLessons">;
 
-/** The lowest version that holds the content. */
-export function courseVersionFor(course: CourseContent & Pick<Course, "ancestors" | "firstTitle">): Course["version"] {
-	const { items, lessons, assignments, omittedLessons, ancestors, firstTitle } = course;
-	if (assignments.some(({ version }) => version > 13)) return 6;
-	if (assignments.some(({ version }) => version > 12)) return 5;
-	const fitsVersion3 = assignments.every(({ version }) => version <= 11);
-	const fitsVersion2 =
-		ancestors === undefined && firstTitle === undefined && assignments.every(({ version }) => version <= 10);
-	const fitsVersion1 =
-		omittedLessons === undefined &&
-		items.every(({ opens }) => opens === undefined) &&
-		assignments.every(({ version }) => version <= 9) &&
-		lessons.every((each) => each.history === undefined);
-	const ofBlocks = new Set(lessons.flatMap(formatsNeededBy).map((since) => since.courseVersion));
-	return Math.max(fitsVersion3 ? 1 : 4, fitsVersion2 ? 1 : 3, fitsVersion1 ? 1 : 2, ...ofBlocks) as Course["version"];
-}
-
 /** The entries of the course that hold the item's content. Empty for a built-in lesson or lab. */
 export function contentOf(course: Course, { kind, id }: Pick<CourseItem, "kind" | "id">): readonly object[] {
 	const entries: readonly { readonly id: string }[] = course[`${kind}s`];
@@ -127,14 +109,17 @@ export function continueCourse(
 	read: (json: string) => Course,
 ): Course {
 	const firstTitle = previous?.firstTitle ?? previous?.title;
-	const build = (lineage: Pick<Course, "edition" | "ancestors">): Course => {
+	const build = (
+		lineage: Pick<Course, "edition" | "ancestors">,
+		version: Course["version"] = courseVersion,
+	): Course => {
 		const fields = { ...draft, ...lineage, firstTitle: firstTitle === draft.title ? undefined : firstTitle };
-		return read(courseJson({ format: "quorate-course", version: courseVersionFor(fields), ...fields }));
+		return read(courseJson({ format: "quorate-course", version, ...fields }));
 	};
 	if (previous === undefined) return build({ edition: 1 });
-	const { edition, ancestors } = previous;
-	if (courseJson(build({ edition, ancestors })) === courseJson(previous)) return previous;
-	// All editions descend from the first, so the second needs no ancestors, and earlier releases can read it.
+	const { edition, ancestors, version } = previous;
+	if (courseJson(build({ edition, ancestors }, version)) === courseJson(previous)) return previous;
+	// All editions descend from the first, so the second needs no ancestors.
 	if (edition === 1) return build({ edition: 2 });
 	const extended = [...(ancestors ?? []), editionDigest(previous)].slice(-courseLimits.ancestors);
 	return build({ edition: edition + 1, ancestors: extended });

@@ -8,13 +8,7 @@ import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
 import { required } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import {
-	type AssignmentKey,
-	answerDecisions,
-	assignmentLimits,
-	assignmentVersionFor,
-	newestVersion,
-} from "../assignment/assignment.ts";
+import { type AssignmentKey, answerDecisions, assignmentLimits } from "../assignment/assignment.ts";
 import {
 	decideVersion,
 	type QuestionInKey,
@@ -96,10 +90,7 @@ function applyCorrection(
 
 export function withDeadline(answerKey: AssignmentKey, deadline: string | null): AssignmentKey {
 	const { deadline: _previous, ...assignment } = answerKey.assignment;
-	if (deadline === null) return { ...answerKey, assignment };
-	const version = newestVersion(assignment.version, assignmentVersionFor(assignment.parts));
-	const keyVersion = newestVersion(answerKey.version, version);
-	return { ...answerKey, version: keyVersion, assignment: { ...assignment, version, deadline } };
+	return { ...answerKey, assignment: deadline === null ? assignment : { ...assignment, deadline } };
 }
 
 interface AnswerCorrection extends QuestionInKey {

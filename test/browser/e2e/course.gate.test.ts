@@ -32,7 +32,6 @@ test("a teacher's selection survives a reload, and is saved once it gives no ans
 	await page.getByRole("checkbox", { name: /^One link/ }).check();
 	await page.getByLabel("Different runs").fill("1");
 	await driver.button("Make the assignment").click();
-	await page.getByText("Students need Quorate 0.9.0 or later for this assignment.").waitFor();
 	const keyPath = join(folder, "key.json");
 	writeFileSync(keyPath, readFileSync(await saveFile(() => teacher.saveBackup("Week 1"))));
 

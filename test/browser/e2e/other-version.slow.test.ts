@@ -71,13 +71,6 @@ describe("a session with the Unix shell of 0.8.0", () => {
 		expect(readdirSync(fixture.library)).toContain("old again.quorate");
 	}
 
-	test("offers to run it again when it is opened", async () => {
-		await fixture.openSession("old");
-		await driver.page.getByText("An earlier version of Quorate saved this run").waitFor();
-		await driver.page.getByRole("button", runAgain).click();
-		await expectNewSession();
-	});
-
 	test("replays its typed lines, and offers that when a command needs a branch", async () => {
 		await showEnd();
 		await driver.clickNodeMenu("b2", "Crash");

@@ -2,20 +2,18 @@
 import { beforeAll, expect, test, vi } from "vitest";
 import type { FailureCauses } from "../../../src/contract/cause-calls.ts";
 import type { LabClient } from "../../../src/contract/client.ts";
-import { Database } from "../../../src/main/database/database.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import { isActiveAt, type Outage } from "../../../src/shared/health/health.ts";
 import { untilState } from "../../support/browser/store-state.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
 import { shareLab } from "../../support/hosts/shared-lab.ts";
 
 vi.mock("../../../src/renderer/state/theme.ts", () => ({ savedTheme: () => "light", applyTheme() {} }));
 
 let client: LabClient;
-let lab: TestLab;
 shareLab((...shared) => {
-	[client, lab] = shared;
+	[client] = shared;
 });
 beforeAll(() => {
 	vi.stubGlobal("cancelAnimationFrame", () => {});
@@ -78,15 +76,6 @@ async function verify(session: string): Promise<string | undefined> {
 	return (await ended).job.verdict?.result;
 }
 
-function formatOf(session: string): unknown {
-	const database = Database.open(lab.service.library.pathOf(session), "read");
-	try {
-		return database.pragma("user_version");
-	} finally {
-		database.close();
-	}
-}
-
 test("an outage is explained before any check fails, and each run without a needed fault has a leader", async () => {
 	const app = await stopRaft("outage", 18_000_000);
 	const run = current(app);
@@ -144,7 +133,6 @@ test("a failed check keeps its answer after a repair, and the list of sessions s
 test("skipped faults leave the forecast, come back with Undo, and stay skipped when the session continues", async () => {
 	const app = await start("skip");
 	await runTo(app, 5_000_000);
-	expect(formatOf("skip")).toBe(2);
 	await current(app).commands.skipPlanned();
 	await untilState(current(app).store, ({ plannedFaults }) => plannedFaults.length === 1);
 	expect(current(app).state.plannedFaults).toMatchObject([{ atUs: 8_000_000, subject: "server-1" }]);
@@ -153,7 +141,6 @@ test("skipped faults leave the forecast, come back with Undo, and stay skipped w
 	await current(app).commands.undo();
 	await untilState(current(app).store, ({ plannedFaults }) => plannedFaults.length > 1);
 	await current(app).commands.end();
-	expect(formatOf("skip")).toBe(4);
 
 	await app.continueSession("skip");
 	await runTo(app, 17_000_000);

@@ -1,12 +1,9 @@
 /**
  * Adding seeds to a sweep, and summarising a stopped one. The fixture is a sweep that release 0.3.0 left unfinished.
  */
-import { appendFileSync, cpSync, readdirSync, readFileSync } from "node:fs";
+import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { simulatorVersions } from "../../../src/main/batch/identity.ts";
-import { readJournalHeader } from "../../../src/main/batch/journal.ts";
-import { servicesChangedSince } from "../../../src/main/batch/released-simulators.ts";
 import { enterFolder, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -29,6 +26,11 @@ test("a stopped sweep is summarised, extended twice, and then equals a new sweep
 	const { out: summary } = await summarise();
 	expect(summary).toContain("This summary rests on 4 of 9 runs. No runs yet for 1 of 3 combinations.");
 	expect(summary).toMatch(/\n {2}0 +0 of 3 .*\n {2}0\.1 +\d of 1 .*\n\n/);
+	expect((await sweep("--seeds 3 --out runs.csv")).err).toContain("another version of Quorate");
+
+	await sweep("--seeds 3 --out whole.csv");
+	const headerAndFourRuns = read("whole.csv.seeds-3.jsonl").split("\n").slice(0, 5);
+	writeFileSync("runs.csv.progress.jsonl", `${headerAndFourRuns.join("\n")}\n`);
 	expect((await sweep("--seeds 2 --out runs.csv")).err).toContain("other options");
 	expect((await sweep("--seeds 4 --until 1s --out runs.csv")).err).toContain("other options");
 
@@ -61,12 +63,4 @@ test("parts with more seeds reuse the merged runs, and give the table of a new s
 	}
 	await sweep("--seeds 4 --out fresh.csv");
 	expect(read("split.csv")).toBe(read("fresh.csv"));
-});
-
-test("the journal of a release tells which services have changed since, unless the kernel has", () => {
-	const simulator = readJournalHeader("runs.csv.progress.jsonl")?.identity.simulator ?? "";
-	const current = { engineVersion: 3, versions: ["echo 1", "ping 2", "new 1"] };
-	expect(servicesChangedSince(simulator, current)).toEqual(new Set(["ping", "new"]));
-	expect(servicesChangedSince(simulator, { ...current, engineVersion: 4 })).toBeNull();
-	expect(servicesChangedSince("unknown", simulatorVersions())).toBeNull();
 });

@@ -17,6 +17,8 @@ import {
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
+import { openSession } from "../../../src/main/session-store/reader.ts";
+import { sessionFormatVersion } from "../../../src/shared/session/session.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { nextPush } from "../../support/hosts/lab-window.ts";
 import { Desk, fixturePath, notesIn, readTables } from "./desk.ts";
@@ -178,9 +180,29 @@ describe("Save", () => {
 		expect(await runCli(["verify", path])).toMatchObject({ code: 0 });
 	});
 
+	test.each(["sessions/format-1/pair.quorate", otherSession])("upgrades %s in place", async (fixture) => {
+		const desk = await Desk.forTest();
+		const path = desk.place("week.quorate", fixture);
+		const read = () => {
+			const session = openSession(path);
+			const { formatVersion, header, planText, branches, damage } = session;
+			const contents = { header, planText, branches, damage, events: [...session.events({ branch: 0 })].length };
+			session.close();
+			return { formatVersion, contents, notes: notesIn(path) };
+		};
+		const before = read();
+		expect(before.formatVersion).toBeLessThan(sessionFormatVersion);
+		const session = await desk.open(path);
+		await desk.addNote(session, "mine");
+		expect(read()).toEqual(before);
+		await desk.save(session);
+		expect(desk.dialogs.proposals).toEqual([]);
+		expect(read()).toEqual({ ...before, formatVersion: sessionFormatVersion, notes: [...before.notes, "mine"] });
+		expect([await desk.open(path), await desk.hasUnsavedChanges(session)]).toEqual([session, false]);
+	});
+
 	test.each<{ reason: string; fixture?: string; change?(path: string, desk: Desk): unknown }>([
 		{ reason: "is a hand-in", fixture: "assignments/format-6/right.quorate" },
-		{ reason: "need a newer format", fixture: "sessions/format-1/pair.quorate" },
 		{ reason: "is damaged", change: cutOffEnd },
 		{ reason: "is read-only", change: (path) => chmodSync(path, 0o444) },
 		{ reason: "has changed", change: (_, desk) => desk.place("week.quorate", otherSession) },

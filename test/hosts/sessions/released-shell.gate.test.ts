@@ -28,8 +28,6 @@ test.each(samples)("verify names the changed services of %s, and does not fail i
 	expect(out).toMatch(
 		/(PARTLY|NOT) VERIFIED.*changed since the run: files-steward .*jobs \(version 3, .*shell \(version 5, /s,
 	);
-	expect(out).toContain("a name server with a wiped disk now gets its vote back");
-	expect(out).toContain("it now takes your own files, scripts and Python programs");
 	expect(out).not.toContain("FAIL");
 });
 

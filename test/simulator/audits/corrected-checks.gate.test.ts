@@ -135,16 +135,15 @@ const cases = [
 ];
 
 test.each(cases)(
-	"$invariant differs from its first version only after the fault",
+	"$invariant judges the fault that its first version misjudged",
 	({ invariant, plan, faults, violation }) => {
 		const judge = (story: Scenario) => {
 			const run = new AuditedRun(plan(story), registry, 1).finish();
 			const { violation, undecided } = run.result(invariant);
-			const description = violation?.description ?? (undecided === "" ? "" : `undecided: ${undecided}`);
-			return { description, differs: run.folds.get(invariant)?.differsFromVersion?.(1) };
+			return violation?.description ?? (undecided === "" ? "" : `undecided: ${undecided}`);
 		};
-		expect(judge([])).toEqual({ description: "", differs: false });
-		expect(judge(faults)).toEqual({ description: expect.stringMatching(violation), differs: true });
+		expect(judge([])).toBe("");
+		expect(judge(faults)).toMatch(violation);
 	},
 );
 
@@ -158,5 +157,4 @@ test("snapshot.totalConstant does not add up the parts of two snapshots with the
 		return fold?.onFact({ node, name: partFinished, value, atUs: 0 });
 	};
 	expect([begin(), finish("n2", 3), begin(), finish("n1", 10), finish("n2", 10)]).toEqual(Array(5).fill(null));
-	expect(fold?.differsFromVersion?.(1)).toBe(true);
 });

@@ -32,11 +32,10 @@ function runWipedServer(crashes: readonly string[], seed = 1) {
 }
 
 test.each(["1500ms crash a1", "1500ms crash a1 for 100ms"])("a compaction restores a wiped disk before %s", (crash) => {
-	const { run, events, hasSnapshot, result } = runWipedServer([crash]);
+	const { events, hasSnapshot, result } = runWipedServer([crash]);
 	expect(hasSnapshot).toBe(true);
 	expect(events.facts(writeAcknowledged)[0]?.atUs).toBeLessThan(200_000);
 	expect(result).toMatchObject({ violation: null, undecided: "" });
-	expect(run.folds.get("db.noLostWrite")?.differsFromVersion?.(2)).toBe(true);
 });
 
 test.each([[["300ms crash a1"]], [["1500ms wipe a1", "1500ms crash a1"]], [["1500ms crash a1", "1600ms wipe a1"]]])(
@@ -77,7 +76,7 @@ test("pair.noLostOrder sees an overwrite that the database saved just before it 
 			.exchanges<string, OrderAnswer>(orderMessage)
 			.some(({ request, reply }) => reply?.kind === "accepted" && stored.get(reply.number) !== request);
 		expect(run.result("pair.noLostOrder").violation !== null, `seed ${seed}`).toBe(isLost);
-		return isLost && run.folds.get("pair.noLostOrder")?.differsFromVersion?.(2);
+		return isLost;
 	});
 	expect(new Set(results)).toEqual(new Set([true, false]));
 });

@@ -1,9 +1,7 @@
-/** A built-in lab has the events that it had in the latest release, until a version says otherwise. */
+/** A built-in lab has the events that it had in the latest release. */
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
-import { kernelPart } from "../../../src/main/run/parts.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { type Versions, versions } from "../../support/runs/fixed-runs.ts";
 import type { LabOutcome } from "../../support/runs/lab-run.ts";
 
 interface ReleasedLab {
@@ -14,14 +12,15 @@ interface ReleasedLab {
 
 const released = JSON.parse(
 	readFileSync(new URL("../../fixtures/releases/aac4432bb-labs.json", import.meta.url), "utf8"),
-) as { readonly versions: Versions; readonly labs: { readonly [lab: string]: ReleasedLab } };
+) as { readonly labs: { readonly [lab: string]: ReleasedLab } };
+
+/** The labs whose events were changed on purpose since that release. */
+const changedLabs: readonly string[] = [];
 
 /** @param outcome of a run with seed 1 */
 export function expectReleasedDigest(plan: Plan, variant: string | undefined, outcome: LabOutcome): void {
 	const lab = released.labs[plan.labId];
-	if (lab === undefined) return;
-	const parts = [kernelPart, ...plan.nodes.flatMap(({ services }) => services.map(({ service }) => service))];
-	if (parts.some((part) => versions[part] !== released.versions[part])) return;
+	if (lab === undefined || changedLabs.includes(plan.labId)) return;
 	const fingerprint = variant === undefined ? lab.fingerprint : lab.variants[variant];
 	if (fingerprint !== undefined) expect(outcome.fingerprint, "the released digest").toBe(fingerprint);
 }

@@ -34,10 +34,22 @@ const markSources = {
 	both: { input: "marking/in", removed: [] },
 } as const;
 
-/** Marks the class in the copy that `setUpFilesOf` made, from this source. */
-export async function expectReleasedMarks(source: keyof typeof markSources): Promise<void> {
+/** Marks the class in the copy that `setUpFilesOf` made, from this source. @returns the table of marks */
+export async function markReleasedClass(source: keyof typeof markSources): Promise<string> {
 	const { input, removed } = markSources[source];
 	for (const path of [...removed, "marking/marks.csv"]) rmSync(path, { recursive: true });
 	await runCli(["mark", input, "--key", "marking/release.key.json", "--out", "marking/marks.csv", "--threads", "1"]);
-	expect(readFileSync("marking/marks.csv", "utf8")).toBe(readFileSync("expected/marks.csv", "utf8"));
+	return readFileSync("marking/marks.csv", "utf8");
+}
+
+export async function expectReleasedMarks(source: keyof typeof markSources): Promise<void> {
+	expect(await markReleasedClass(source)).toBe(readFileSync("expected/marks.csv", "utf8"));
+}
+
+/** Completes a batch of which a release has left part 1 of 2. That part must be refused, and is run again. */
+export async function repeatBatch(args: readonly string[]): Promise<void> {
+	await runCli([...args, "--part", "2/2"]);
+	expect((await runCli([...args, "--merge"])).err).toContain("another version of Quorate");
+	await runCli([...args, "--part", "1/2", "--force"]);
+	expect((await runCli([...args, "--merge"])).err).toBe("");
 }

@@ -6,7 +6,6 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { engineVersion } from "../../../src/core/event-log.ts";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
-import type { ServiceDefinition } from "../../../src/core/node-api.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { canonicalJson } from "../../../src/shared/encoding/canonical-json.ts";
 import {
@@ -57,16 +56,10 @@ export const storedRuns: readonly string[] = readdirSync(folder)
 	.map((name) => name.replace(/\.json$/, ""))
 	.sort();
 
-const storedNodes = storedRuns.map((run) => readRun(run).plan.nodes);
-
-/** A change that affects only some labs raises `versionIn` instead of `version`. */
-const highestVersion = ({ version, versionIn }: ServiceDefinition): number =>
-	Math.max(version, ...storedNodes.map((nodes) => versionIn?.(nodes) ?? version));
-
 export const versions: Versions = {
 	[kernelPart]: engineVersion,
 	sandbox: latestSandboxVersion,
-	...Object.fromEntries([...registry.values()].map((service) => [service.name, highestVersion(service)])),
+	...Object.fromEntries([...registry.values()].map((service) => [service.name, service.version])),
 };
 
 const releasedFile = new URL("../../fixtures/fixed-runs-released.json", import.meta.url);

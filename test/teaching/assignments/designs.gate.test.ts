@@ -73,8 +73,6 @@ test("a language restricts only the exercises, and only the source in the key ha
 	expect(blocks.map(({ file }) => file)).toEqual(["design.yaml", "counter.py"]);
 	expect(questionsToAssign([task])[0]?.questions[0]).not.toHaveProperty("languages");
 	expect(JSON.stringify(withoutSources(mixed))).not.toContain("secret-server");
-	expect(mixed.assignment.version).toBe(8);
-	expect((await makeAssignment({ ...settings, lessons: [exercise] }, trustingTester)).assignment.version).toBe(7);
 });
 
 test("a task whose model design fails cannot be assigned", async () => {
@@ -82,13 +80,23 @@ test("a task whose model design fails cannot be assigned", async () => {
 	await expect(making).rejects.toThrow("model.yaml does not pass");
 });
 
-test("saved hand-ins keep their marks, and corrected points need no new test", async () => {
+test("saved hand-ins get their tests, and wait for the teacher because their services have changed", async () => {
 	expect(readAssignment(readFileSync(pathOf("canteen.assignment.json"), "utf8"), "a")).toEqual(key.assignment);
 	const { session, handIn } = openHandIn(pathOf("right.quorate"));
 	session?.close();
 	expect(handIn?.version).toBe(3);
 	const course = new DesignCourse();
 	for (const name of ["right.quorate", "one-region.quorate"]) course.write(`in/${name}`, readFileSync(pathOf(name)));
+	await course.mark();
+	const waiting = expect.stringMatching(/^to mark\|Mark canteen\/site yourself.* the service web-server\.$/);
+	expect(course.columns(["canteen/site", "remarks"])).toEqual([waiting, waiting]);
+	expect(course.testCount).toBe(2);
+});
+
+test("corrected points need no new test", async () => {
+	const course = new DesignCourse();
+	await course.handIn("Ana Ruiz", designs.right);
+	await course.handIn("Ben Okoro", designs.oneRegion);
 	await course.mark();
 	expect(course.columns(["points", "remarks"])).toEqual(["2|", "0.5|"]);
 	await runCli(["assignment", "correct", course.file("key.json"), "canteen/site", "--points", "10"]);

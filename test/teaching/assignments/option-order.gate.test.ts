@@ -71,12 +71,11 @@ test("a new assignment keeps the positions that an option names, and sorts numbe
 	expect(plan(made, quiz).review.effects).toEqual([]);
 });
 
-test("an author can ask for a fixed order, which needs format 13", async () => {
+test("an author can ask for a fixed order", async () => {
 	const fixed = await makeTestAssignment({ lesson: lesson.replaceAll(/\{#q\d+/g, "$& order=fixed"), seeds: 1 });
 	expect(new Set(studentsOrders(fixed).map((order) => order.slice(1).join()))).toEqual(
 		new Set(["Apple,Pear,Plum,None of these"]),
 	);
-	expect([key.assignment.version, fixed.assignment.version, fixed.version]).toEqual([6, 13, 13]);
 });
 
 test("a file that release 0.7.0 has shuffled keeps its order and its marks in the next edition", async () => {
@@ -99,7 +98,7 @@ test("the next term's copy of such a file has the author's positions and sorted 
 	const copy = copyKey(readSample("shuffled-ee29046e"), "0".repeat(16));
 	expect(studentsOrders(copy)).toEqual(meaningfulOrders);
 	expect(ordersIn(copy.parts[0]!.cases[0]!)).toEqual(meaningfulOrders);
-	expect(copy.assignment.version).toBe(13);
+	expect(copy.assignment.version).toBe(14);
 	expect(plan(copy, quiz).review.effects).toEqual([]);
 });
 

@@ -12,7 +12,6 @@ import { parseWithLabs, readListedLessonText } from "../../../src/main/teaching/
 import { type AssignmentKey, readKey } from "../../../src/teaching/assignment/assignment.ts";
 import { noChoices } from "../../../src/teaching/assignment/correction/correction.ts";
 import { programBlocksOf } from "../../../src/teaching/lesson/exercise.ts";
-import { formatsNeededBy } from "../../../src/teaching/lesson/needed-formats.ts";
 import { requiredStepCount } from "../../../src/teaching/lesson/step-count.ts";
 import { readReleaseArchive } from "../../support/hosts/release-archive.ts";
 import { inlineTester, trustingTester } from "../../support/teaching/assignment.ts";
@@ -35,13 +34,12 @@ describe("a new assignment", () => {
 	});
 
 	test.each([{ optionalStages: ["five"] }, { questions: [...requiredStages, "five"] }])(
-		"with %j requires the stage, in the format of any exercise in Python",
+		"with %j requires the stage",
 		async (selection) => {
 			const key = await make(selection);
 			const { steps } = firstCases(key)[0]!;
 			expect(stagesIn(key)).toEqual([...requiredStages, "five"]);
 			expect(JSON.stringify(steps)).not.toContain('"isOptional":true');
-			expect(key.assignment.version).toBe(7);
 		},
 	);
 });
@@ -56,10 +54,6 @@ describe("a lesson", () => {
 	test("assigns a stage in its extra part that is not marked as optional", async () => {
 		const key = await make({ text: { ...text, text: text.text.replace(" optional=true", "") } });
 		expect(stagesIn(key)).toEqual([...requiredStages, "five"]);
-	});
-
-	test("with an optional stage needs format 4 of courses", () => {
-		expect(formatsNeededBy(parseWithLabs(text).lesson)).toMatchObject([{ courseVersion: 4 }]);
 	});
 });
 

@@ -13,16 +13,10 @@ import type { AssignmentKey } from "../../../src/teaching/assignment/assignment.
 import { readAssignment, readKey } from "../../../src/teaching/assignment/assignment.ts";
 import { noChoices } from "../../../src/teaching/assignment/correction/correction.ts";
 import { assignCases } from "../../../src/teaching/assignment/student.ts";
-import { withDeadline } from "../../../src/teaching/marking/key-correction.ts";
 import { copyFolder } from "../../support/copy-folder.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { testNeeding } from "../../support/system-needs.ts";
-import {
-	lessonWithoutTask,
-	makeTestAssignment,
-	pingLesson,
-	trustingTester,
-} from "../../support/teaching/assignment.ts";
+import { pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { Course } from "../marking/course.ts";
 
 const pathOf = (name: string): string =>
@@ -38,7 +32,6 @@ test("an assignment has each picture once, and those of the answers only in its 
 	expect(key.parts[0]?.cases).toHaveLength(2);
 	expect(copiesIn(key.assignment)).toEqual([1, 0]);
 	expect(copiesIn(key)).toEqual([1, 1]);
-	expect(withDeadline(key, "2030-01-01T12:00:00+00:00").assignment.version).toBe(9);
 });
 
 test("a key whose pictures are too large for the marking screen is refused", async () => {
@@ -48,15 +41,6 @@ test("a key whose pictures are too large for the marking screen is refused", asy
 	};
 	const lessons = [..."abcd"].map((id) => ({ text: { ...text, id, pictureFiles }, isOpen: false, questions: [] }));
 	await expect(makeAssignment({ ...settings, lessons }, trustingTester)).rejects.toThrow(/With its pictures/);
-});
-
-test.each([
-	["[a link](https://example.org)", 6],
-	["$`a^2`$", 9],
-	["{a, b}", 9],
-])("a lesson with %s needs format %i", async (markdown, version) => {
-	const lesson = lessonWithoutTask.replace(/^## .*/m, (heading) => `${heading}\n\n${markdown}`);
-	expect((await makeTestAssignment({ lesson, seeds: 1 })).assignment.version).toBe(version);
 });
 
 test("the pictures of a saved assignment reach the student and the feedback page", async () => {

@@ -101,11 +101,11 @@ test("only the key has the test seeds, or the solution in its source, and an ass
 	) as [string, string];
 	const key = readKey(keyText, "key");
 	const { firstTestSeed = 0 } = key;
-	expect([firstTestSeed >= 1_000_000, key.assignment.version]).toEqual([true, 6]);
+	expect(firstTestSeed).toBeGreaterThanOrEqual(1_000_000);
 	expect(assignmentText).not.toContain(String(firstTestSeed));
 	expect(assignmentText + JSON.stringify(withoutSources(key))).not.toContain("secret");
 	const plain = await makeTestAssignment({ seeds: 1, lesson: lessonWithoutTask });
-	expect([plain.assignment.version, "firstTestSeed" in plain]).toEqual([6, false]);
+	expect(plain).not.toHaveProperty("firstTestSeed");
 });
 
 test("quorate lessons reports starter code that passes, and a solution that fails", async () => {

@@ -70,7 +70,7 @@ test("a student gets the Python starter code, tests a program and hands it in", 
 	const { session, handIn } = openHandIn(folder.file("in/Rising numbers - A.quorate"));
 	session?.close();
 	const code = { kind: "code", block: "counter", text: pythonCounterCode.solution, language: "python" };
-	expect(handIn).toMatchObject({ version: 4, lessons: [{ log: expect.arrayContaining([code]) }] });
+	expect(handIn).toMatchObject({ lessons: [{ log: expect.arrayContaining([code]) }] });
 }, 60_000);
 
 test("an assignment of an earlier release takes no Python", () => {

@@ -5,8 +5,7 @@ import { expect, test } from "vitest";
 import { makeAssignment, type NewAssignment } from "../../../src/main/teaching/assignment/new-assignment.ts";
 import { readKey } from "../../../src/teaching/assignment/assignment.ts";
 import { copyKey } from "../../../src/teaching/assignment/copy-key.ts";
-import { courseVersionFor, readCourse } from "../../../src/teaching/course/course.ts";
-import { describeReleaseForAssignment } from "../../../src/teaching/course/needed-release.ts";
+import { readCourse } from "../../../src/teaching/course/course.ts";
 import { readBackup } from "../../../src/teaching/marking/merge/backup.ts";
 import { lessonWithoutTask, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { plan } from "../../support/teaching/corrections.ts";
@@ -23,13 +22,13 @@ const assign = (options: Partial<NewAssignment> = {}): ReturnType<typeof makeAss
 const readSample = (path: string): string => readFileSync(`test/fixtures/${path}`, "utf8");
 
 test.each<[string, Partial<NewAssignment>, readonly unknown[]]>([
-	["a task", {}, [14, true, undefined]],
-	["a task without points", { points: { "one-link/cut": 0 } }, [6, undefined, undefined]],
-	["no task", { lessons: lessonWith(lessonWithoutTask) }, [6, undefined, undefined]],
-	["a task and no solvers", { areSolversOff: true }, [9, undefined, true]],
-])("the format and the tools of an assignment with %s", async (_, options, expected) => {
-	const { version, isSearchOff, areSolversOff } = (await assign(options)).assignment;
-	expect([version, isSearchOff, areSolversOff]).toEqual(expected);
+	["a task", {}, [true, undefined]],
+	["a task without points", { points: { "one-link/cut": 0 } }, [undefined, undefined]],
+	["no task", { lessons: lessonWith(lessonWithoutTask) }, [undefined, undefined]],
+	["a task and no solvers", { areSolversOff: true }, [undefined, true]],
+])("the tools of an assignment with %s", async (_, options, expected) => {
+	const { isSearchOff, areSolversOff } = (await assign(options)).assignment;
+	expect([isSearchOff, areSolversOff]).toEqual(expected);
 });
 
 test("the tool stays off in a correction, and the teacher learns which release the students need", async () => {
@@ -37,7 +36,6 @@ test("the tool stays off in a correction, and the teacher learns which release t
 		trustingTester,
 	);
 	expect(corrected.assignment).toMatchObject({ version: 14, isSearchOff: true });
-	expect(describeReleaseForAssignment(corrected.assignment).join()).toContain("0.9.0");
 });
 
 test("an earlier assignment keeps the tool, but its copy for the next class does not", async () => {
@@ -51,6 +49,6 @@ test("an earlier assignment keeps the tool, but its copy for the next class does
 test("the sample of course format 6 has an assignment of format 14", () => {
 	const course = readCourse(readSample("courses/format-6.course.json"), "sample");
 	const { assignment } = readBackup(readSample("marking/backup-9.key.json"), "sample").key;
-	expect([course.version, courseVersionFor(course), course.assignments]).toEqual([6, 6, [assignment]]);
+	expect([course.version, course.assignments]).toEqual([6, [assignment]]);
 	expect(assignment).toMatchObject({ version: 14, isSearchOff: true });
 });

@@ -8,13 +8,7 @@ import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { scormPackage } from "../../../src/main/teaching/course/scorm-package.ts";
 import { MarkingFolder } from "../../../src/main/teaching/marking/marking-folder.ts";
-import {
-	type Course,
-	compareEditions,
-	courseJson,
-	courseVersionFor,
-	readCourse,
-} from "../../../src/teaching/course/course.ts";
+import { type Course, compareEditions, courseJson, readCourse } from "../../../src/teaching/course/course.ts";
 import { namedBlocks, optionTexts, stampActions } from "../../../src/teaching/lesson/editions/layout.ts";
 import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../src/teaching/lesson/lesson.ts";
@@ -62,24 +56,24 @@ function shownAnswer(lesson: Lesson, log: ActionLog): string | undefined {
 }
 
 test.each([
-	["That was all", "Goodbye", 1, []],
-	["What is a", "How large is a", 1, []],
-	["- [ ] two", "- [ ] one\n- [ ] two", 2, []],
-	["- [ ] two", "- [ ] 2", 2, []],
-	["- [ ] four\n", "", 2, ["no longer has “four”, so students who chose that are asked again"]],
-	["#majority", "#most", 2, ["“majority” of “Quiz” is gone"]],
-	[/choice[^:]*/, "number{#majority answer=3}\nHow many?\n", 2, ["of another kind"]],
-	["## A question", "## First\n\nHello.\n\n## A question", 2, []],
-	["## The end", "## Finally", 2, []],
-	["## The end\n\nThat was all.", "", 2, ["The step “The end” of “Quiz” is gone"]],
-])("changing %s to %j makes one edition of format %i, with the warnings %j", (from, to, version, warnings) => {
+	["That was all", "Goodbye", []],
+	["What is a", "How large is a", []],
+	["- [ ] two", "- [ ] one\n- [ ] two", []],
+	["- [ ] two", "- [ ] 2", []],
+	["- [ ] four\n", "", ["no longer has “four”, so students who chose that are asked again"]],
+	["#majority", "#most", ["“majority” of “Quiz” is gone"]],
+	[/choice[^:]*/, "number{#majority answer=3}\nHow many?\n", ["of another kind"]],
+	["## A question", "## First\n\nHello.\n\n## A question", []],
+	["## The end", "## Finally", []],
+	["## The end\n\nThat was all.", "", ["The step “The end” of “Quiz” is gone"]],
+])("changing %s to %j makes one edition, with the warnings %j", (from, to, warnings) => {
 	const text = quizWith("two", "four", "three");
 	author.addLesson("quiz", text);
 	expect([author.publish().edition, author.publish().edition]).toEqual([1, 1]);
 	author.addLesson("quiz", text.replace(from, to));
 	expect(author.check()).toEqual(warnings.map((part) => expect.stringContaining(part)));
 	const second = author.publish();
-	expect(second).toMatchObject({ edition: 2, version });
+	expect(second).toMatchObject({ edition: 2 });
 	expect([author.publish(), author.check()]).toEqual([second, []]);
 });
 
@@ -122,7 +116,6 @@ test("a translation shares its original's answers, and a warning names options t
 	write(quizWith("two", "four", "three"), quizWith("zwei", "vier", "drei"));
 	author.add("lesson", "quiz");
 	const first = author.publish();
-	expect(first.version).toBe(1);
 	const log = firstOptionOf(installedQuiz(first, "de"));
 	write(quizWith("four", "two", "three"), quizWith("zwei", "vier", "drei"));
 	expect(author.check()).toEqual([expect.stringContaining("moved differently")]);
@@ -149,7 +142,7 @@ test("an edition carries the newest edition of an assignment that the library kn
 	author.addAssignment(key.assignment);
 	const first = author.publish();
 	author.plans.updateOffered(corrected(2));
-	expect([publishedTitles(), first.version, author.publish().version]).toEqual([["No. 2"], 1, 2]);
+	expect([publishedTitles(), first.edition, author.publish().edition]).toEqual([["No. 2"], 1, 2]);
 	storeAssignment(author.library, corrected(3));
 	expect(publishedTitles()).toEqual(["No. 3"]);
 	new MarkingFolder(join(author.library, ".marking", key.assignment.id)).open({ ...key, assignment: corrected(4) });
@@ -160,14 +153,14 @@ test("an edition carries the newest edition of an assignment that the library kn
 	expect(publishedTitles()).toEqual(["No. 5"]);
 });
 
-test("an opening date needs format 2, and stays with its item when that moves", () => {
+test("an opening date stays with its item when that moves", () => {
 	const opens = "2027-02-01T09:00+01:00";
 	for (const id of ["ping", "front-door"]) author.add("lab", id);
 	author.schedule("lab", "front-door", opens);
 	author.plans.edit(author.course, { kind: "up", item: { kind: "lab", id: "front-door", title: "front-door" } });
-	expect(author.publish()).toMatchObject({ version: 2, items: [{ id: "front-door", opens }, { id: "ping" }] });
+	expect(author.publish()).toMatchObject({ items: [{ id: "front-door", opens }, { id: "ping" }] });
 	author.schedule("lab", "front-door", undefined);
-	expect(author.publish()).toMatchObject({ version: 1, edition: 2 });
+	expect(author.publish()).toMatchObject({ edition: 2 });
 });
 
 test("the sample of format 2 keeps an answer of format 1, and quorate course lists its date", async () => {
@@ -198,7 +191,7 @@ test("any two editions of a family tree compare as their places in it say", () =
 		editions.set(name, publishElsewhere(editions.get(name.slice(0, -1))!, options));
 	}
 	for (const [name, course] of editions) {
-		expect([course.edition, course.version === 3]).toEqual([name.length + 1, name.length > 1]);
+		expect([course.edition, course.ancestors !== undefined]).toEqual([name.length + 1, name.length > 1]);
 		for (const [otherName, other] of editions) {
 			const related = name.startsWith(otherName) ? "newer" : otherName.startsWith(name) ? "older" : "diverged";
 			const expected = name === otherName ? "same" : related;
@@ -248,12 +241,7 @@ test("a renamed course keeps its manifest on every computer", () => {
 	const third = publishElsewhere(second, ["two", "three"], "Networks III");
 	const restored = publishElsewhere(third, ["two", "three"], released.title);
 	for (const course of [second, third, restored]) expect(manifestOf(course)).toEqual(manifestOf(released));
-	expect([second.version, third.title, restored.firstTitle]).toEqual([3, "Networks III", undefined]);
-});
-
-test("an assignment of format 11 needs format 3", () => {
-	const assignments = [{ ...key.assignment, version: 11 as number }] as Course["assignments"];
-	expect(courseVersionFor({ items: [], lessons: [], labs: [], assignments })).toBe(3);
+	expect([second.version, third.title, restored.firstTitle]).toEqual([6, "Networks III", undefined]);
 });
 
 test("the sample of format 3 descends from that of format 2, and from no other edition of that number", () => {

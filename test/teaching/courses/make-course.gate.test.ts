@@ -150,10 +150,7 @@ test("assigned built-in questions give only a warning", async () => {
 	author.add("lesson", "load-balancer");
 	author.addLesson("adapted", readListedLessonText("load-balancer").text);
 	await assign("load-balancer");
-	expect(author.check()).toEqual([
-		expect.stringMatching(/^warning: .* public/),
-		expect.stringMatching(/^warning: Students need Quorate 0.9.0/),
-	]);
+	expect(author.check()).toEqual([expect.stringMatching(/^warning: .* public/)]);
 });
 
 test("assigning a practice lesson of the last edition gives a warning", () => {

@@ -8,7 +8,6 @@ import { canShowVerdicts, chooseMainAction } from "../../../src/renderer/feature
 import { assert } from "../../../src/shared/errors.ts";
 import { readKey } from "../../../src/teaching/assignment/assignment.ts";
 import { findQuestion } from "../../../src/teaching/assignment/questions.ts";
-import { courseVersionFor } from "../../../src/teaching/course/course.ts";
 import { correctKey } from "../../../src/teaching/marking/key-correction.ts";
 import { createHandIn, makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { mark, plan } from "../../support/teaching/corrections.ts";
@@ -135,8 +134,7 @@ describe("in an assignment", async () => {
 	const handIn = (answers: { readonly [question: string]: string }): string =>
 		createHandIn({ folder: folder.path, key, student: { name: `Student ${++studentCount}`, number: "" }, answers });
 
-	test("the file has format 10, and neither verdict nor feedback", () => {
-		expect(key.assignment.version).toBe(10);
+	test("the file has neither verdict nor feedback", () => {
 		expect(readKey(JSON.stringify(key), "key")).toEqual(key);
 		const question = findQuestion(key.assignment.parts[0]!.cases[0]!.lesson, "old");
 		expect(question).toEqual({
@@ -179,10 +177,6 @@ describe("in an assignment", async () => {
 		expect(mark(path, corrected).questions[0]).toMatchObject({ state: "right", askedIn: 1 });
 		expect(() => correctKey(key, { question: "one-link/old", answer: "1, 2, 3" })).toThrow("follow from the history");
 	});
-});
-
-test("a course with a history has format 2", () => {
-	expect(courseVersionFor({ items: [], lessons: [parseTestLesson(lesson)], labs: [], assignments: [] })).toBe(2);
 });
 
 test("Moodle and QTI leave histories out, and the teacher's page has their operations and answers", () => {

@@ -193,18 +193,9 @@ const addedIds = ["many-machines", "bring-the-work"];
 /** The path of releases 0.6.0 and 0.7.0. */
 const formerPath = path.filter(({ id }) => !addedIds.includes(id));
 
-test("the page on versions says how the lessons on the one computer have shifted the numbers", () => {
+test("the changelog says how the lessons on the one computer have shifted the numbers", () => {
 	expect(formerPath.slice(0, 14).map(({ id }) => id)).toEqual(releasedPath.slice(0, 14));
 	const shifts = formerPath.map((lesson, index) => path.indexOf(lesson) - index);
 	expect(shifts).toEqual(formerPath.map((_, index) => (index < 9 ? 1 : 2)));
-	expect(readFileSync("docs/reference/versions.md", "utf8")).toMatch(/lessons 1 to 9\s+are now 2 to 10/);
-});
-
-test("the page on versions lists every lesson that is new or has another number in 0.6.0 than in 0.5.0", () => {
-	const changes = formerPath.flatMap(({ id, title }, index) => {
-		const number = index + 1;
-		const released = releasedPath.indexOf(id) + 1;
-		return released === number ? [] : [[title, released === 0 ? "new" : String(released), String(number)]];
-	});
-	expect(readRows("docs/reference/versions.md", /^\| [^|]+ \| (\d+|new) \| \d+ \|$/)).toEqual(changes);
+	expect(readFileSync("CHANGELOG.md", "utf8")).toMatch(/lessons 1 to 9\s+are now 2 to 10/);
 });

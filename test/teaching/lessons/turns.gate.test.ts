@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/teaching/lesson-catalog/lesson-catalog.ts";
-import { formatsNeededBy } from "../../../src/teaching/lesson/needed-formats.ts";
 import type { ParsedLesson } from "../../../src/teaching/lesson/parsing/parse-lesson.ts";
 import { laptopCommand } from "./task-cases/task-case.ts";
 import { attemptTask } from "./task-driver.ts";
@@ -69,23 +68,4 @@ test("a group of a partition stays a group, even if a value has its name", () =>
 
 test("backgroundTurn needs lineTurn", () => {
 	expect(() => parseTask('solution="crash c1" backgroundTurn=2s')).toThrow("expected lineTurn too");
-});
-
-test("a text that names the node of a hidden fault needs the new formats", () => {
-	const { steps, ...rest } = parseTask('solution="crash c1" turn=1s').lesson;
-	const naming = steps.map((step) => ({ ...step, heading: "It was {hiddenFault node}" }));
-	expect(formatsNeededBy({ ...rest, steps: naming })).toEqual([{ assignmentVersion: 12, courseVersion: 4 }]);
-});
-
-test("only the new turns, the terminal alone and values in a solution need the new formats", () => {
-	const needs = (parsed: ParsedLesson) => formatsNeededBy(parsed.lesson);
-	const plain = 'solution="crash c1" turn=1s';
-	expect(needs(parseTask(plain))).toEqual([]);
-	for (const parsed of [
-		lesson,
-		parseTask(plain, { view: "terminal" }),
-		parseTask(plain, { goal: "crashes of {latest shell.route machines.0} >= 1" }),
-		parseTask('solution="crash {latest shell.route word}"'),
-	])
-		expect(needs(parsed)).toEqual([{ assignmentVersion: 12, courseVersion: 4 }]);
 });

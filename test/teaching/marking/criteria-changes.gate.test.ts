@@ -43,7 +43,6 @@ test("only the key has the points of criteria, so the students' file needs no ne
 		"takes time.\n\n- a (2 points)\n- b [0,5 marks]\n- c (-1 point)",
 	);
 	const key = withDeadline(await makeTestAssignment({ seeds: 1, lesson }), "2030-01-01T12:00:00+01:00");
-	expect(key.assignment.version).toBe(6);
 	expect(JSON.stringify(key.parts)).toContain('"criteriaPoints":[2,0.5,-1]');
 	expect(JSON.stringify(key.assignment)).not.toMatch(/criteriaPoints|2 points/);
 });

@@ -1,6 +1,5 @@
 // Also runs under Wine.
 import { expect, test } from "vitest";
-import { Database } from "../../../src/main/database/database.ts";
 import { correctKeyFile } from "../../../src/main/teaching/marking/key-file.ts";
 import { stableHash } from "../../../src/teaching/lesson/shuffle.ts";
 import { formatTicks, parseTicks, selectTicks } from "../../../src/teaching/marking/criteria.ts";
@@ -109,25 +108,6 @@ test("a colleague's letter for another added criterion does not count", async ()
 	mine.course.write("marks/texts.csv", theirs.course.read("marks/texts.csv"));
 	expect(await mine.course.mark()).toContain("You ticked D");
 	expect(mine.points()[0]).toBe("to mark");
-});
-
-test("marks get format 5 only with the first tick, 6 with a deduction, and 9 with a release", async () => {
-	const { course, enter } = await setUp({ withAnswers: false });
-	const readFormat = (): number => {
-		const database = Database.open(course.file(`marking-${criteriaKey.assignment.id}.db`), "read");
-		const version = Number(database.pragma("user_version"));
-		database.close();
-		return version + 1;
-	};
-	await enter("points", ["1"]);
-	expect(readFormat()).toBe(4);
-	await enter(ticked, ["", "A"]);
-	expect(readFormat()).toBe(5);
-	await course.mark({ criterion: [`${question}:C=-1`], withAnswers: false });
-	await enter(ticked, ["", "A B"]);
-	expect(readFormat()).toBe(6);
-	await course.mark({ withAnswers: true });
-	expect(readFormat()).toBe(9);
 });
 
 const asMoodleShows = (html: string): string =>

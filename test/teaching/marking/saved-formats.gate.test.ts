@@ -68,7 +68,7 @@ test("a new rule upgrades marks in format 3, so that an earlier release refuses 
 	};
 	expect(readFormat()).toBe(3);
 	await course.mark({ key, grace: "1d", withAnswers: false });
-	expect([readFormat(), course.columns(["points"])]).toEqual([4, ["3", "3", "2"]]);
+	expect([readFormat(), course.columns(["points"])]).toEqual([9, ["3", "3", "2"]]);
 });
 
 test("marks in format 4 keep their rules", async () => {

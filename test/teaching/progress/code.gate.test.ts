@@ -11,13 +11,10 @@ import { Computer, computerWithAda } from "./fixtures.ts";
 const code = (text: string): LessonAction => ({ kind: "code", block: "counter", text });
 const writerId = (index: number): string => index.toString(16).padStart(16, "0");
 
-test("a progress file has version 3 only if it has code, and carries the code to another computer", () => {
+test("a progress file carries code to another computer", () => {
 	const home = computerWithAda();
 	const school = new Computer();
-	const exportedVersion = (): unknown => JSON.parse(new TextDecoder().decode(home.transfer.exportFile("ada"))).version;
-	expect(exportedVersion()).toBe(2);
 	home.append("ada", [code("typed at home")]);
-	expect(exportedVersion()).toBe(3);
 	school.import(home.transfer.exportFile("ada"));
 	expect(school.log("ada").at(-1)).toEqual(code("typed at home"));
 });

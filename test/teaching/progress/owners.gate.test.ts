@@ -135,7 +135,6 @@ test("a link of an earlier release finds its session, unless a classmate attache
 	await other.sitDown("Student A");
 	await other.logStore.append([{ kind: "attach", session: "explored" }]);
 	const progress = await other.saveProgress();
-	expect(JSON.parse(await progress.text())).toMatchObject({ version: 2 });
 	await computer.learners.importFile(progress);
 	const { file, missingSessions } = await computer.handIn();
 	expect(missingSessions).toBe(1);

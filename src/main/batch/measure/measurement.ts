@@ -109,7 +109,7 @@ export function prepareMeasurement(lab: LabText, spec: SweepSpec, limits: RunLim
 		checks: [builtInCheck(first.plan)].flatMap((check) => check?.id ?? []),
 		measures: Object.entries(questionMeasures[kind]).map(([expression, unit]) => ({ expression, unit })),
 	};
-	return { ...measurement, layout, limits, first, corrections: [] };
+	return { ...measurement, layout, limits, first };
 }
 
 export function* measurementRun(setup: SweepSetup, index: number): RunSequence<SweepRow> {

@@ -182,7 +182,6 @@ async function searchCommand(labName: string, flags: SearchFlags, context: Batch
 	const identity = identifyBatch("search", {
 		labText: lab.text,
 		options: { spec, limits, workLimits: { ...workLimits, threads: undefined } },
-		corrections: setup.corrections,
 	});
 	for (const warning of [...takenLabNameWarnings(labName, libraryOf(flags)), ...setup.warnings])
 		terminal.note(`Note: ${warning}`);

@@ -99,6 +99,7 @@ export function addSweepCommand({ program, finish, ...context }: CommandContext)
 }
 
 interface Sweep extends JournaledSweep {
+	readonly setup: SweepSetup;
 	readonly workLimits: WorkLimits;
 }
 
@@ -132,12 +133,12 @@ interface SweepSource {
 
 function toSweep(setup: SweepSetup, { labName, flags }: SweepSource): Sweep {
 	const workLimits = parseWorkLimits(flags);
-	const { lab, spec, layout, limits, corrections } = setup;
+	const { lab, spec, layout, limits } = setup;
 	// The grid replaces the settings, so that `3..5` and `3,4,5` are the same sweep.
 	const settings = spec.question === undefined ? layout.grid.axes : spec.settings;
 	const options = { ...spec, settings, limits, workLimits: { ...workLimits, threads: undefined } };
 	const identityWith = (seeds: number): BatchIdentity =>
-		identifyBatch("sweep", { labText: lab.text, options: { ...options, seeds }, corrections });
+		identifyBatch("sweep", { labText: lab.text, options: { ...options, seeds } });
 	const header: SweepHeader = {
 		format: 1,
 		identity: identityWith(spec.seeds),

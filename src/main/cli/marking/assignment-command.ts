@@ -23,7 +23,6 @@ import {
 	fullNamesIn,
 	identityOf,
 } from "../../../teaching/assignment/student.ts";
-import { describeReleaseForAssignment } from "../../../teaching/course/needed-release.ts";
 import { lessonIdFor } from "../../../teaching/lesson/lesson-id.ts";
 import { readAssignmentFile } from "../../catalog/assignment-file.ts";
 import { acquireFileLock } from "../../database/file-lock.ts";
@@ -196,7 +195,6 @@ export async function newAssignmentCommand(
 		if (key.assignment.isSearchOff) terminal.line("Turned off for students: Find a failure, which could solve a task");
 		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
 		terminal.line(`  ${keyFile}  your key; keep it`);
-		for (const sentence of describeReleaseForAssignment(key.assignment)) terminal.line(sentence);
 		if (backups.length > 0)
 			terminal.note(
 				`quorate: this is a new assignment. Hand-ins for the old one need the old key. Kept: ${backups.join(", ")}`,

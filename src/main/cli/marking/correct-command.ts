@@ -4,7 +4,6 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { editionOf } from "../../../teaching/assignment/assignment.ts";
 import { formatDeadline } from "../../../teaching/assignment/deadline.ts";
-import { describeReleaseForAssignment } from "../../../teaching/course/needed-release.ts";
 import {
 	type CorrectableQuestion,
 	describeVersion,
@@ -39,7 +38,6 @@ function correctDeadline(
 	terminal.line(
 		`Give ${assignmentFile} to your students again; they keep their work. Change the platform's deadline too.`,
 	);
-	for (const sentence of describeReleaseForAssignment(readKeyFile(path).assignment)) terminal.line(sentence);
 	return exitCodes.ok;
 }
 

@@ -1,7 +1,7 @@
 /** The library's `.batches` folder, which keeps the latest sweep and search of each lab when Quorate is closed. */
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { identityText } from "../../../shared/lab/presentation-text.ts";
+import { withoutPresentation } from "../../../shared/lab/presentation-text.ts";
 import { hashJson } from "../../batch/identity.ts";
 import type { SavedBatch } from "../../batch/saved-batch.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
@@ -52,6 +52,6 @@ export class BatchFiles {
 	}
 
 	#pathOf(kind: BatchKind, labText: string): string {
-		return join(this.#folder, `${kind}-${hashJson(identityText(labText)).slice(0, 16)}.json`);
+		return join(this.#folder, `${kind}-${hashJson(withoutPresentation(labText)).slice(0, 16)}.json`);
 	}
 }

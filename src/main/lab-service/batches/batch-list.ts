@@ -5,7 +5,6 @@
 
 import type { BatchJobView } from "../../../contract/batch-calls.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
-import type { Correction } from "../../../engine/services/corrections.ts";
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
@@ -21,7 +20,6 @@ import { labOf } from "./batch-lab.ts";
 interface SetupBase {
 	readonly lab: LabText;
 	readonly spec: { readonly story: readonly string[] };
-	readonly corrections: readonly Correction[];
 }
 
 /** `State` holds the results, which the job adds to. */
@@ -107,7 +105,7 @@ export class BatchList<Setup extends SetupBase, State> {
 	async startLab(lab: LabText, spec: Setup["spec"]): Promise<Batch<Setup, State>> {
 		const setup = await this.#work.prepare(lab, spec);
 		await this.#restore(lab);
-		const id = this.#idOf(lab, spec, setup);
+		const id = this.#idOf(lab, spec);
 		const listed = this.#batches.get(id);
 		const known = this.#dependencies.saved !== null || listed?.job.state === "running" ? listed : undefined;
 		const isUsable = known?.job.state === "running" || known?.job.state === "done";
@@ -116,8 +114,8 @@ export class BatchList<Setup extends SetupBase, State> {
 		return this.#retain(this.#startJob({ id, labText: lab.text, setup, state }));
 	}
 
-	#idOf(lab: LabText, spec: unknown, { corrections }: Setup): string {
-		return hashJson(identifyBatch(this.#work.kind, { labText: lab.text, options: spec, corrections }));
+	#idOf(lab: LabText, spec: unknown): string {
+		return hashJson(identifyBatch(this.#work.kind, { labText: lab.text, options: spec }));
 	}
 
 	#batchesOf({ text }: LabText): readonly Batch<Setup, State>[] {
@@ -144,7 +142,7 @@ export class BatchList<Setup extends SetupBase, State> {
 			if (error instanceof QuorateError && error.code !== "internal") return null;
 			throw error;
 		});
-		if (setup === null || saved.id !== this.#idOf(lab, saved.spec, setup)) return;
+		if (setup === null || saved.id !== this.#idOf(lab, saved.spec)) return;
 		const job = { jobId: null, state: saved.isDone ? "done" : "cancelled", error: null } as const;
 		if (this.#batchesOf(lab).length === 0)
 			this.#retain({ id: saved.id, labText: lab.text, setup, state: saved.state as State, job });

@@ -2,7 +2,6 @@
 
 import type { CallName, CallReply } from "../../../contract/calls.ts";
 import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
-import { isPicturePath, storedNamePattern } from "../../../teaching/lesson/pictures/picture-paths.ts";
 import {
 	documentLimits,
 	type LessonDocument,
@@ -22,19 +21,14 @@ import { addLesson, updateLesson, versionsOf } from "./lesson-files.ts";
 import { type PackedFile, packFolder } from "./pack-folder.ts";
 
 const format = "quorate-lesson-draft";
-const draftFormats = { plainNames: 1, picturePaths: 2 } as const;
+/** Version 2 adds pictures in subfolders. */
+const draftVersion = 2;
 const storedDraft = lessonDocument.extend({
 	format: z.literal(format),
-	version: z.literal(Object.values(draftFormats)),
+	version: z.literal([1, draftVersion]),
 	title: text(200),
 	files: list(z.strictObject({ name: siblingFile.shape.name, base64: z.string() }), documentLimits.files),
 });
-
-/** The oldest format that can hold the files, so that earlier releases can read most drafts. */
-function draftFormatFor({ files }: LessonDocument): Infer<typeof storedDraft>["version"] {
-	const hasPath = files.some(({ name }) => isPicturePath(name) && !storedNamePattern.test(name));
-	return hasPath ? draftFormats.picturePaths : draftFormats.plainNames;
-}
 
 /** The full check is many runs, and tests each exercise in each language. */
 const testTimeFactor = 6;
@@ -63,7 +57,7 @@ export class LessonEditor {
 			lock,
 			prefix: "lesson",
 			schema: storedDraft,
-			formatMax: draftFormats.picturePaths,
+			formatMax: draftVersion,
 		});
 	}
 
@@ -113,11 +107,7 @@ export class LessonEditor {
 					name,
 					base64: Buffer.from(bytes).toString("base64"),
 				}));
-				return this.#drafts.write(
-					draft,
-					{ format, version: draftFormatFor(document), title, ...document, files },
-					owner,
-				);
+				return this.#drafts.write(draft, { format, version: draftVersion, title, ...document, files }, owner);
 			},
 			"lessonEditor.discardDraft": (draft, { owner }) => this.#drafts.discard(draft, owner).then(() => ({})),
 		};

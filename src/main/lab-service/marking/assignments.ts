@@ -6,7 +6,6 @@
 import type { CallReply, CallRequest } from "../../../contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { handInFileName } from "../../../teaching/assignment/hand-in.ts";
-import { describeReleaseForAssignment } from "../../../teaching/course/needed-release.ts";
 import {
 	type AssignedLesson,
 	createSeedTester,
@@ -128,8 +127,7 @@ export class Assignments {
 		new Drafts(this.#libraryFolder).begin(key.assignment.id);
 		const copies = new WorkingCopies(this.#libraryFolder, key);
 		for (const [part, { lesson, text }] of request.lessons.entries()) if (text === null) copies.link(part, lesson);
-		const warnings = [...listLessonWarnings(lessons), ...describeReleaseForAssignment(key.assignment)];
-		return { assignment: key.assignment.id, warnings };
+		return { assignment: key.assignment.id, warnings: listLessonWarnings(lessons) };
 	}
 
 	/** Offers the hand-in file at `path` as a download. */

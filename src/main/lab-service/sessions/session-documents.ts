@@ -42,7 +42,6 @@ const obstacleTexts = {
 	readOnly: (name: string) => `${name} is read-only`,
 	inUse: (name: string) => `${name} is open as another session`,
 	damagedCopy: (name: string) => `Quorate's copy of ${name} is damaged`,
-	newerFormat: (name: string) => `Your changes need a newer format than ${name} has`,
 } as const;
 type Obstacle = keyof typeof obstacleTexts;
 
@@ -247,8 +246,7 @@ export class SessionDocuments {
 		if (file.isHandIn) return "handIn";
 		if (await isReadOnly(path)) return "readOnly";
 		if (saver.isOpenSession(path)) return "inUse";
-		if (snapshot.seal === null) return "damagedCopy";
-		return snapshot.formatVersion > file.formatVersion ? "newerFormat" : null;
+		return snapshot.seal === null ? "damagedCopy" : null;
 	}
 
 	async #withSnapshot<Result>(session: string, use: (snapshot: Snapshot) => Promise<Result>): Promise<Result> {

@@ -25,7 +25,6 @@ import { withDeadlineStamp } from "../../../teaching/assignment/deadline-order.t
 import { keepOriginalCriteria } from "../../../teaching/assignment/key-criteria.ts";
 import { nextEdition, reviseKey } from "../../../teaching/assignment/lineage.ts";
 import { forAnswerKey, mapBlocks, questionsOf } from "../../../teaching/assignment/questions.ts";
-import { describeReleaseForAssignment } from "../../../teaching/course/needed-release.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../../teaching/lesson/exercise.ts";
 import type { Lesson } from "../../../teaching/lesson/lesson.ts";
 import { showsPictureNames, withHiddenPictureNames } from "../../../teaching/lesson/pictures/hidden-names.ts";
@@ -249,7 +248,6 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 		...newPoints,
 		...describeOpenVersions(next, parts),
 	];
-	const wasNew = describeReleaseForAssignment(key.assignment).length > 0;
 	const review: CorrectionReview = {
 		edition: editionOf(next.assignment) === editionOf(key.assignment) ? null : editionOf(next.assignment),
 		questions,
@@ -259,10 +257,7 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 			effects.length === 0 && next !== key
 				? ["Only details change, such as your feedback, or parts that are not assigned. All marks stay as they are."]
 				: effects,
-		warnings: [
-			...parts.flatMap((part) => part.warnings),
-			...(wasNew ? [] : describeReleaseForAssignment(next.assignment)),
-		],
+		warnings: parts.flatMap((part) => part.warnings),
 		affectsWork: newPoints.length > 0 || parts.some((part) => part.affectsWork),
 	};
 	const verify = async (tester: SeedTester): Promise<AssignmentKey> => {

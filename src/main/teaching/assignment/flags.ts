@@ -1,6 +1,5 @@
 /** Builds and combines the flags of a hand-in, which are warnings for the teacher. */
 
-import { type Correction, describeCorrection } from "../../../engine/services/corrections.ts";
 import type { Flag } from "../../../teaching/assignment/marked-hand-in.ts";
 import { qualifiedQuestionId } from "../../../teaching/assignment/questions.ts";
 
@@ -17,14 +16,10 @@ export function firstFlagPerKind(flags: readonly Flag[]): Flag[] {
 		.map((flag) => (flag.kind === "version" ? { ...flag, reason: [...versionSentences].join(" ") } : flag));
 }
 
-/** @param corrected by question id */
-export function flagCorrectedAnswers(
-	lessonId: string,
-	corrected: ReadonlyMap<string, readonly Correction[]>,
-): readonly Flag[] {
-	if (corrected.size === 0) return [];
-	const names = [...corrected.keys()].map((question) => qualifiedQuestionId(lessonId, question)).join(", ");
-	const reasons = [...new Set([...corrected.values()].flat().map(describeCorrection))].join(" ");
-	const reason = `Mark ${names} yourself, because the student's version of Quorate may have shown another result. ${reasons}`;
-	return [{ kind: "version", reason }];
+/** @param changed by question id: phrases such as `the check db.noLostWrite` */
+export function flagChangedAnswers(lessonId: string, changed: ReadonlyMap<string, readonly string[]>): readonly Flag[] {
+	if (changed.size === 0) return [];
+	const names = [...changed.keys()].map((question) => qualifiedQuestionId(lessonId, question)).join(", ");
+	const parts = [...new Set([...changed.values()].flat())].join(", ");
+	return [{ kind: "version", reason: `Mark ${names} yourself, because this may differ in your Quorate: ${parts}.` }];
 }

@@ -18,7 +18,7 @@ import type { Flag } from "../../../teaching/assignment/marked-hand-in.ts";
 import type { RunPoint } from "../../../teaching/lesson/progress/simulation.ts";
 import { sha256 } from "../../files/hash.ts";
 import { externalCommands } from "../../run/external-commands.ts";
-import { changedPartNames, correctionNotes } from "../../run/parts.ts";
+import { changedPartNames } from "../../run/parts.ts";
 import { atUsOf, idOf, kindOf } from "../../session-store/log-location.ts";
 import type { Session } from "../../session-store/reader.ts";
 import { findFirstDifference, type RecordedLog } from "./compare-replay.ts";
@@ -173,8 +173,7 @@ function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], contex
 
 function versionMismatch(session: Session, changedComponents: readonly string[]): RunVerification {
 	const { run, header } = session;
-	const problem = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changedComponents.join(", ")}. Mark the questions about it yourself.`;
-	const reason = [problem, ...correctionNotes(session, registry)].join(" ");
+	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changedComponents.join(", ")}. Mark the questions about it yourself.`;
 	return { flags: [{ kind: "version", reason }], isUsable: false };
 }
 

@@ -5,7 +5,6 @@
  */
 
 import type { LessonSimulator } from "../../../engine/lesson/lesson-simulator.ts";
-import { predatesCorrections } from "../../../engine/services/corrections.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { deriveAnswers, type StudentAnswer } from "../../../teaching/assignment/answers.ts";
 import { type AssignmentKey, editionOf } from "../../../teaching/assignment/assignment.ts";
@@ -32,8 +31,8 @@ import { resolveWork } from "../../../teaching/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../teaching/lesson/lesson.ts";
 import { defaultLessonSeed } from "../../../teaching/lesson/progress/simulation.ts";
 import { expressionsInLesson } from "../../../teaching/lesson/text/expressions.ts";
-import { findCorrectedAnswers } from "./corrected-answers.ts";
-import { firstFlagPerKind, flagCorrectedAnswers } from "./flags.ts";
+import { findChangedAnswers, otherVersionsOf } from "./changed-versions.ts";
+import { firstFlagPerKind, flagChangedAnswers } from "./flags.ts";
 import { openHandIn } from "./hand-in-file.ts";
 import { type HandInLog, type HandInSource, readHandInLog } from "./hand-in-logs.ts";
 import { type VerifyContext, verifyRun } from "./hand-in-runs.ts";
@@ -177,7 +176,7 @@ function markPart(
 }
 
 function withFullPoints(mark: QuestionMark): QuestionMark {
-	const { needsDecision: _, hasVersionMismatch: __, earlierRelease: ___, ...rest } = mark;
+	const { needsDecision: _, hasVersionMismatch: __, otherVersions: ___, ...rest } = mark;
 	return { ...rest, state: "right", points: mark.pointsMax, hasFullPoints: true };
 }
 
@@ -191,8 +190,8 @@ interface Verification {
 	readonly flags: readonly Flag[];
 	/** The questions whose recording this version cannot reproduce. */
 	readonly unusable: ReadonlySet<string>;
-	/** The questions whose result a corrected check or service may have changed. */
-	readonly corrected: ReadonlySet<string>;
+	/** The questions whose result another version of a check or service may have changed. */
+	readonly changed: ReadonlySet<string>;
 }
 
 function verifyLesson(
@@ -203,17 +202,17 @@ function verifyLesson(
 	const watch = expressionsToMark(solved);
 	const answers = simulator.run(deriveAnswers(logged), watch);
 	const context = { recordings, simulator, watch };
-	const corrections = findCorrectedAnswers(answers, { ...context, handIn, solved, logged });
-	const corrected = new Set(corrections.keys());
-	// A corrected goal can be reached at another time, which must not look like an edited recording.
-	const comparable = answers.filter(({ question }) => !corrected.has(question.id));
+	const changes = findChangedAnswers(answers, { ...context, handIn, solved, logged });
+	const changed = new Set(changes.keys());
+	// A changed goal can be reached at another time, which must not look like an edited recording.
+	const comparable = answers.filter(({ question }) => !changed.has(question.id));
 	const { flags: recordingFlags, unusable } = verifyRecordings(comparable, logged, context);
-	const flags = [...recordingFlags, ...flagCorrectedAnswers(solved.id, corrections)];
+	const flags = [...recordingFlags, ...flagChangedAnswers(solved.id, changes)];
 	const ownSeeds = allowedSeeds(assigned, handIn);
 	const foreignSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
-	if (foreignSeed === undefined) return { flags, unusable, corrected };
+	if (foreignSeed === undefined) return { flags, unusable, changed };
 	const reason = `The run of “${solved.title}” is that of another student: its seed is ${foreignSeed}, and this student has ${assigned.seed}.`;
-	return { flags: [{ kind: "student", reason }, ...flags], unusable, corrected };
+	return { flags: [{ kind: "student", reason }, ...flags], unusable, changed };
 }
 
 interface LessonToMark extends SolvedLog, Omit<Verification, "flags"> {
@@ -223,10 +222,11 @@ interface LessonToMark extends SolvedLog, Omit<Verification, "flags"> {
 }
 
 function markLesson(
-	{ handIn }: HandInSource,
-	{ solved, firstSolved, logged, unusable, corrected, pointsMaxOf }: LessonToMark,
+	source: HandInSource,
+	{ solved, firstSolved, logged, unusable, changed, pointsMaxOf }: LessonToMark,
 	simulator: LessonSimulator,
 ): readonly QuestionMark[] {
+	const { handIn } = source;
 	const watch = expressionsToMark(solved);
 	// The log is replayed on the lesson without solutions, as the student had it: with solutions, a skipped task would
 	// change the run.
@@ -240,14 +240,14 @@ function markLesson(
 			runReference === undefined
 				? loggedAnswer.input !== null && (handIn.version === 1 || unusable.size > 0)
 				: unusable.has(question.id);
-		const isCorrected = corrected.has(question.id);
-		const answer = isRunUnknown || isCorrected ? withoutRun(question, loggedAnswer) : loggedAnswer;
+		const isChanged = changed.has(question.id);
+		const answer = isRunUnknown || isChanged ? withoutRun(question, loggedAnswer) : loggedAnswer;
 		const pointsMax = pointsMaxOf(question);
 		const firstCase = findQuestion(firstSolved, question.id);
 		const automaticMark = simulator.run(markAnswer(question, answer, { pointsMax, firstCase }), watch);
 		const isAboutRun = question.kind !== "write" && question.kind !== "program";
-		const hasVersionMismatch = isCorrected || (isRunUnknown && isAboutRun && automaticMark.state === "toMark");
-		const isOldProgram = question.kind === "program" && answer.input !== null && predatesCorrections(handIn.quorate);
+		const hasVersionMismatch = isChanged || (isRunUnknown && isAboutRun && automaticMark.state === "toMark");
+		const otherVersions = question.kind === "program" && answer.input !== null && otherVersionsOf(source);
 		const mark = {
 			lesson: solved.id,
 			...automaticMark,
@@ -255,7 +255,7 @@ function markLesson(
 			branch: runReference?.branch ?? 0,
 			atUs: loggedAnswer.point?.atUs ?? 0,
 			...(hasVersionMismatch && { hasVersionMismatch }),
-			...(isOldProgram && { earlierRelease: handIn.quorate }),
+			...(otherVersions && { otherVersions }),
 		};
 		if (handIn.version !== 1) return [mark];
 		const typedText = handIn.answers.find(
@@ -283,7 +283,7 @@ function verifyRecordings(
 	answers: readonly StudentAnswer[],
 	{ runs }: HandInLog,
 	context: VerifyContext,
-): Omit<Verification, "corrected"> {
+): Omit<Verification, "changed"> {
 	const claims = answers.flatMap(({ question: { id }, point }) => {
 		const runReference = runs.get(id);
 		return runReference === undefined || point === null ? [] : [{ ...runReference, point, id }];

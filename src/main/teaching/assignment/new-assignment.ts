@@ -8,7 +8,6 @@ import { randomBytes, randomInt } from "node:crypto";
 import { windowFrameBytesMax } from "../../../contract/limits.ts";
 import type { Finding } from "../../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { withoutLaterOptions } from "../../../shared/lab/later-options.ts";
 import { withoutPresentation } from "../../../shared/lab/presentation-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { type ProgramLanguage, programLanguages } from "../../../shared/program/language.ts";
@@ -18,15 +17,13 @@ import {
 	type Assignment,
 	type AssignmentKey,
 	assignmentLimits,
-	assignmentVersionFor,
+	assignmentVersion,
 	type KeyPart,
-	lineageVersion,
-	newestVersion,
 	readKey,
 } from "../../../teaching/assignment/assignment.ts";
 import { withSource, withWritten } from "../../../teaching/assignment/correction/stored-part.ts";
 import { arrangeOptions } from "../../../teaching/assignment/option-order.ts";
-import { hasNewTextSyntax, picturesOfCases, withoutPictures } from "../../../teaching/assignment/part-pictures.ts";
+import { picturesOfCases, withoutPictures } from "../../../teaching/assignment/part-pictures.ts";
 import { defaultPointsOf } from "../../../teaching/assignment/points.ts";
 import {
 	findQuestion,
@@ -199,12 +196,7 @@ function usedLabs({ steps }: Pick<Lesson, "steps">): ReadonlySet<string> {
  */
 export function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
-	const steps = JSON.stringify(lesson.steps);
-	// A false match only keeps the options.
-	const isUsed = (name: string): boolean =>
-		[`"${name}":`, `"parameter":"${name}"`, `"variant":"${name}"`, `{${name}}`].some((use) => steps.includes(use));
-	// Students with an earlier release could not read what is left out of a built-in lab.
-	const builtInText = (lab: string): string => withoutLaterOptions(withoutPresentation(readLab(lab).text), isUsed);
+	const builtInText = (lab: string): string => withoutPresentation(readLab(lab).text);
 	return {
 		...lesson,
 		labs: Object.fromEntries([...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? builtInText(lab)])),
@@ -381,12 +373,9 @@ export async function makeAssignment(
 			...picturesOfCases(testedCases.map(({ lesson }) => lesson)),
 		});
 	}
-	const solvedLessons = casesByLesson.flat().map(({ lesson }) => lesson);
-	const hasPictures = picturesOfCases(solvedLessons).pictures !== undefined;
-	const hasRichText = hasPictures || solvedLessons.some(hasNewTextSyntax);
 	const assignment: Assignment = {
 		format: "quorate-assignment",
-		version: assignmentVersionFor(parts, { areSolversOff, hasRichText }),
+		version: assignmentVersion,
 		id,
 		title,
 		quorate: programVersion(),
@@ -400,7 +389,7 @@ export async function makeAssignment(
 	);
 	const answerKey: AssignmentKey = {
 		format: "quorate-key",
-		version: newestVersion(lineageVersion, assignment.version),
+		version: assignmentVersion,
 		assignment,
 		parts: solvedParts,
 		points,

@@ -8,6 +8,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LessonRun } from "../../../engine/lesson/lesson-run.ts";
 import type { LessonSimulator } from "../../../engine/lesson/lesson-simulator.ts";
+import { registry } from "../../../os/registry.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { personField, sessionLimits } from "../../../shared/session/session.ts";
@@ -18,13 +19,14 @@ import {
 	type LoggedLesson,
 	renderQuestionAndAnswer,
 } from "../../../teaching/assignment/answers.ts";
-import { type HandIn, type HandInHeader, handInField, handInVersionFor } from "../../../teaching/assignment/hand-in.ts";
+import { type HandIn, type HandInHeader, handInField, handInVersion } from "../../../teaching/assignment/hand-in.ts";
 import { compactLog } from "../../../teaching/lesson/progress/lesson-work.ts";
 import { canContinueTo, type RunPoint } from "../../../teaching/lesson/progress/simulation.ts";
 import { expressionsInLesson } from "../../../teaching/lesson/text/expressions.ts";
 import { TemporaryFolder } from "../../database/temporary-folder.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import { newSession } from "../../run/options.ts";
+import { raisedVersions } from "../../run/parts.ts";
 import { DirectRecorder } from "../../session-store/direct-recorder.ts";
 import { openSession } from "../../session-store/reader.ts";
 import { SessionWriter } from "../../session-store/writer.ts";
@@ -148,10 +150,8 @@ function recordWork(
 	const runs = findCoveringRuns(answeredLessons.flatMap(({ answers }) => answers));
 	const handIn: HandIn = {
 		...header,
-		version: handInVersionFor(
-			header,
-			lessons.flatMap(({ log }) => log),
-		),
+		version: handInVersion,
+		versions: raisedVersions(registry),
 		lessons: answeredLessons.map(({ lesson, seed, log, answers }) => ({
 			lesson: lesson.id,
 			seed,

@@ -17,7 +17,7 @@ import { engineContext } from "../../run/engine-context.ts";
 import { type TaskDeclarations, withFiles, withoutFiles } from "../../threads/task-needs.ts";
 import { createPlanCache } from "../lesson-catalog/lesson-catalog.ts";
 import { readTryScales } from "../lesson-catalog/read-try-scales.ts";
-import { type CodeToMark, type MarkingVerdict, testForMarking } from "./corrected-tests.ts";
+import { type CodeToMark, type MarkingVerdict, testForMarking } from "./changed-versions.ts";
 import { lessonEditorTaskNeeds, lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
 import { type HandInWork, type RecordedHandIn, recordHandIn, writeHandIn } from "./save-hand-in.ts";

@@ -28,8 +28,8 @@ import { storedLanguage } from "../../../teaching/lesson/progress/action-log.ts"
 import { hashJson } from "../../batch/identity.ts";
 import { failureOverrides, saveFailure } from "../../batch/search-session.ts";
 import { engineContext } from "../../run/engine-context.ts";
-import type { CodeToMark, MarkingVerdict } from "../assignment/corrected-tests.ts";
-import { firstFlagPerKind, flagCorrectedAnswers } from "../assignment/flags.ts";
+import type { CodeToMark, MarkingVerdict } from "../assignment/changed-versions.ts";
+import { firstFlagPerKind, flagChangedAnswers } from "../assignment/flags.ts";
 
 /** Everything but the code comes from the key. @throws QuorateError `usage` */
 function codeToTest(key: AssignmentKey, { student }: MarkedHandIn, mark: QuestionMark): CodeToTest {
@@ -66,7 +66,7 @@ function markProgram(mark: QuestionMark, verdict: MarkingVerdict): QuestionMark 
 	const levels = verdict.levels?.map(toMarkedLevel);
 	const design = verdict.design && { cost: verdict.design.cost, budget: verdict.design.budget };
 	const test = { ...toOutcome(verdict), ...(levels && { levels }), ...(design && { design }) };
-	if (verdict.corrections?.length) return { ...mark, test, hasVersionMismatch: true };
+	if (verdict.changes?.length) return { ...mark, test, hasVersionMismatch: true };
 	const isPartly = levels?.some(({ isPassed, weight }) => isPassed && weight > 0) === true;
 	const state = verdict.status === "passed" ? "right" : isPartly ? "partly" : "wrong";
 	return withPointsMax({ ...mark, test, state }, mark.pointsMax);
@@ -89,17 +89,16 @@ export class ProgramMarker {
 	async mark(result: MarkedHandIn): Promise<MarkedHandIn> {
 		const questions: QuestionMark[] = [];
 		const flags: Flag[] = [];
-		for (const { earlierRelease, ...mark } of result.questions as readonly QuestionMark[]) {
+		for (const { otherVersions, ...mark } of result.questions as readonly QuestionMark[]) {
 			if (mark.kind !== "program" || mark.state !== "toMark" || mark.isUnseen || mark.isFromUnknownEdition) {
 				questions.push(mark);
 				continue;
 			}
-			const verdict = await this.#test({ ...codeToTest(this.#key, result, mark), earlierRelease });
+			const verdict = await this.#test({ ...codeToTest(this.#key, result, mark), otherVersions });
 			if (isConclusive(verdict)) {
 				questions.push(markProgram(mark, verdict));
-				const { corrections = [] } = verdict;
-				if (corrections.length > 0)
-					flags.push(...flagCorrectedAnswers(mark.lesson, new Map([[mark.question, corrections]])));
+				const { changes = [] } = verdict;
+				if (changes.length > 0) flags.push(...flagChangedAnswers(mark.lesson, new Map([[mark.question, changes]])));
 				continue;
 			}
 			const subject = mark.isDesign ? "design" : "program";

@@ -12,10 +12,10 @@ import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import type { AssignmentKey } from "../../../teaching/assignment/assignment.ts";
 import { isFinalResult, type MarkedHandIn, markedHandIn } from "../../../teaching/assignment/marked-hand-in.ts";
 import { hashJson } from "../../batch/identity.ts";
-import { earliestSimulators } from "../../batch/released-simulators.ts";
 import { privateFileMode } from "../../files/permissions.ts";
 import { randomSuffix } from "../../files/random-suffix.ts";
 import { parseCached } from "./cached-json.ts";
+import { earliestSimulators } from "./earliest-simulators.ts";
 import { createDigestUpgrader, digestKey, type KeyDigests, keyDigests } from "./key-digests.ts";
 
 /** A marked hand-in, with the digests of the version of the answer key that marked it. */

@@ -28,14 +28,6 @@ import { type DecisionOf, decisionsOf } from "../../../teaching/marking/rules.ts
 import type { Database, Row } from "../../database/database.ts";
 import { type DatabaseFormat, TransactionalDatabase } from "../../database/transactional-database.ts";
 
-/**
- * Marks format 5 has ticks and the points of criteria. Format 6 has added, reworded and negative criteria. Format 9 has
- * the release of the answers.
- */
-const featureUserVersions = { ticks: 4, changes: 5, release: 8 } as const;
-
-const isBeyondFormat5 = (index: number): boolean => index >= 10;
-
 const format: DatabaseFormat = {
 	applicationId: applicationIds.marksDatabase,
 	migrations: [
@@ -43,11 +35,9 @@ const format: DatabaseFormat = {
 		CREATE INDEX marks_by_answer ON marks (attempt, question);
 		CREATE TABLE decisions (id INTEGER PRIMARY KEY, json TEXT NOT NULL) STRICT;
 		CREATE TABLE entries (id INTEGER PRIMARY KEY, topic TEXT NOT NULL, name TEXT NOT NULL, json TEXT NOT NULL, UNIQUE (topic, name)) STRICT;`,
-		// Marks formats 3 and 4 change only the JSON values. A new version makes earlier releases refuse the file as newer.
-		"SELECT 1",
-		"SELECT 1",
+		// Marks formats 3 to 9 change only the JSON values. A new version makes earlier releases refuse the file as newer.
+		...Array.from({ length: 7 }, () => "SELECT 1"),
 	],
-	userVersionMax: featureUserVersions.release,
 	versionName: "marks format",
 	// Format 1 had no database.
 	firstVersion: 2,
@@ -156,8 +146,6 @@ export class TeacherTables {
 
 	/** Adds a revision, whatever the latest one is. */
 	append({ target, value }: Omit<TeacherMark, "revision">): TeacherMark {
-		if (value.ticks !== undefined) this.#requireFormat("ticks");
-		if (value.basis?.criteria !== undefined || value.ticks?.some(isBeyondFormat5)) this.#requireFormat("changes");
 		const mark = teacherMark.parse({ target, value, revision: randomBytes(8).toString("hex") });
 		this.#database
 			.prepare("INSERT INTO marks (attempt, question, revision, json) VALUES (?, ?, ?, ?)")
@@ -185,11 +173,6 @@ export class TeacherTables {
 
 	has(topic: Topic): boolean {
 		return this.#database.prepare("SELECT 1 FROM entries WHERE topic = ?").get(topic) !== undefined;
-	}
-
-	#requireFormat(feature: keyof typeof featureUserVersions): void {
-		const version = Math.max(featureUserVersions[feature], Number(this.#database.pragma("user_version")));
-		this.#database.execute(`PRAGMA user_version = ${version}`);
 	}
 
 	criteria(): { readonly [question: string]: CriteriaIndex } {
@@ -224,10 +207,6 @@ export class TeacherTables {
 	apply(change: Decision | MarkEdit): readonly string[] {
 		if ("target" in change) return this.edit(change);
 		const conflicts = change.kind === "criterionText" ? this.#findTextConflicts(change) : [];
-		if (change.kind === "criterionText") this.#requireFormat("changes");
-		if (change.kind === "answerRelease") this.#requireFormat("release");
-		if (change.kind === "criterion")
-			this.#requireFormat((change.points ?? 0) < 0 || isBeyondFormat5(change.index) ? "changes" : "ticks");
 		this.#database.prepare("INSERT INTO decisions (json) VALUES (?)").run(JSON.stringify(decision.parse(change)));
 		return conflicts;
 	}

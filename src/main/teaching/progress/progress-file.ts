@@ -5,16 +5,10 @@ import { type Infer, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../../shared/newer-format.ts";
 import { sanitiseText } from "../../../shared/text/sanitise-text.ts";
-import { isStamped } from "../../../teaching/lesson/editions/layout.ts";
-import {
-	type ActionLog,
-	isProgramAction,
-	logLimits,
-	namesLanguage,
-} from "../../../teaching/lesson/progress/action-log.ts";
+import { logLimits } from "../../../teaching/lesson/progress/action-log.ts";
 import { readTextFile } from "../../files/text-file.ts";
 import { format1File } from "./format-1.ts";
-import { allLogs, type LearnerRecord, learnerRecord } from "./learner-record.ts";
+import { type LearnerRecord, learnerRecord } from "./learner-record.ts";
 
 const format = "quorate-progress";
 /**
@@ -22,14 +16,6 @@ const format = "quorate-progress";
  * of attached sessions.
  */
 const version = 7;
-
-function lowestVersionFor(actions: ActionLog): number {
-	if (actions.some((action) => action.kind === "attach" && action.id !== undefined)) return version;
-	if (actions.some(isStamped)) return 6;
-	if (actions.some(namesLanguage)) return 5;
-	if (actions.some(({ kind }) => kind === "repeat")) return 4;
-	return actions.some(isProgramAction) ? 3 : 2;
-}
 
 const progressFile = z.discriminatedUnion("version", [
 	format1File,
@@ -103,8 +89,7 @@ export function parseProgressFile(text: string, { name }: { readonly name: strin
 
 /** @throws QuorateError rather than produce a file that cannot be read back */
 export function encodeProgressFile(record: LearnerRecord, { isIndented = true } = {}): Uint8Array {
-	const actions = allLogs(record).flatMap(({ entries }) => entries.map(({ action }) => action));
-	const file = { format, version: lowestVersionFor(actions), ...record };
+	const file = { format, version, ...record };
 	const bytes = new TextEncoder().encode(`${JSON.stringify(file, null, isIndented ? "\t" : "")}\n`);
 	const limitProblem =
 		bytes.length > progressLimits.fileBytes

@@ -14,8 +14,6 @@ export interface JournalFacts {
 	factOf(node: string, record: PlainValue): Stated | null;
 	/** The same for a published fact and the result of `factOf`. */
 	idOf(fact: Stated): string;
-	/** The invariant's first version with these facts. */
-	readonly sinceVersion: number;
 }
 
 interface Waiting {
@@ -32,7 +30,6 @@ export class WithUnpublishedFacts implements InvariantFold {
 	/** Only the event after a crash tells whether it has undone a write. */
 	#crash: NodeEvent | null = null;
 	#violation: string | null = null;
-	#hasAddedFact = false;
 
 	constructor(fold: InvariantFold, journal: JournalFacts) {
 		this.#fold = fold;
@@ -76,7 +73,6 @@ export class WithUnpublishedFacts implements InvariantFold {
 		const { node, atUs } = this.#crash;
 		this.#crash = null;
 		for (const { fact } of this.#waiting.filter((own) => own.fact.node === node)) {
-			this.#hasAddedFact = true;
 			const violation = this.#fold.onFact({ ...fact, atUs });
 			this.#violation ??= violation;
 		}
@@ -102,10 +98,5 @@ export class WithUnpublishedFacts implements InvariantFold {
 
 	affectedCount(): number {
 		return this.#fold.affectedCount?.() ?? 0;
-	}
-
-	differsFromVersion(version: number): boolean {
-		const isOlder = version < this.#journal.sinceVersion - 1;
-		return this.#hasAddedFact || (isOlder && (this.#fold.differsFromVersion?.(version) ?? true));
 	}
 }

@@ -1,10 +1,5 @@
 /** What a user of Unix means by an argument of `ls` that is no plain prefix, such as `-l` or `*.pdf`. Pure. */
 
-import { asMap } from "../../../shared/encoding/plain-value.ts";
-import type { NamedNode } from "../../../shared/lab/lab-context.ts";
-import { listInstances } from "../../../shared/plan/plan.ts";
-import { splitWords } from "../../../shared/text/terminal-words.ts";
-
 export interface ListRequest {
 	/** Every file that is meant begins with this. */
 	readonly prefix: string;
@@ -47,17 +42,4 @@ export function matchesPattern(name: string, pattern: string): boolean {
 		);
 	}
 	return matches.at(-1) === true;
-}
-
-/** Whether a shell without `unix` gets such an argument, from its own script or in one of the requests. */
-export function hasListRequest(nodes: readonly NamedNode[], requests: readonly string[]): boolean {
-	const configs = listInstances(nodes, "shell")
-		.map(({ config }) => asMap(config))
-		.filter(({ unix }) => unix !== "on");
-	const lines = configs.flatMap(({ lines, routine }) => [lines, routine, requests].flat());
-	return lines.some((line) => {
-		const words = typeof line === "string" ? (splitWords(line) ?? []) : [];
-		const [word, argument] = words.slice(words[0]?.text === "shell:" ? 1 : 0);
-		return word?.text === "ls" && argument !== undefined && readListRequest(argument.text) !== null;
-	});
 }

@@ -72,7 +72,6 @@ function readHistory(reader: DirectiveReader): BlockOf<"history"> | undefined {
 
 export const historyKind: QuestionKind<BlockOf<"history">> = {
 	label: "History",
-	since: { assignmentVersion: 10, courseVersion: 2 },
 
 	read: readHistory,
 	texts: ({ text, feedback }) => ({ before: [text, feedback] }),

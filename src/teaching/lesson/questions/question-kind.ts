@@ -15,8 +15,6 @@ export type ClaimSink = (condition: string, at: number) => void;
 export interface QuestionKind<Block> {
 	/** Heads the question's column in the table of marks. */
 	readonly label: string;
-	/** The minimum format versions that can hold the kind. Unset if all that are still written can. */
-	readonly since?: { readonly assignmentVersion: number; readonly courseVersion: number };
 
 	/** Reads the directive of the kind's name. @returns undefined after an error */
 	read(reader: DirectiveReader, addClaim: ClaimSink): Block | undefined;

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
+import storedDrafts from "../../../../../../test/fixtures/library/browser-drafts-1.json" with { type: "json" };
 import { listUnsavedWrites, unsavedWriters } from "../../../../state/unsaved-work.ts";
 import { draftBackup } from "./draft-backup.ts";
 import { keepNoteDrafts, NoteDrafts } from "./note-drafts.ts";
@@ -36,6 +37,11 @@ function stubStorage(name: "sessionStorage" | "localStorage"): Map<string, strin
 	onTestFinished(() => void vi.unstubAllGlobals());
 	return stored;
 }
+
+test("the stored drafts of a note and of a file are read whole", () => {
+	stubStorage("localStorage").set("quorate.noteDrafts monday", JSON.stringify(storedDrafts));
+	expect(draftBackup.read("monday")).toEqual(storedDrafts);
+});
 
 test("a draft survives a reload until it is added or discarded", () => {
 	stubStorage("sessionStorage");
