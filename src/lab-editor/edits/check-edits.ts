@@ -10,16 +10,10 @@ import { asText, mapsAt, type RawMap } from "../raw-data.ts";
 import type { Draft } from "./draft.ts";
 import { freeName } from "./free-name.ts";
 
-/** The conditions and sentences that the editor of earlier releases gave a new check. */
-const formerSentences: ReadonlyMap<string, string> = new Map([
-	["errors of visit == 0", "Every visitor gets an answer."],
-	["dropped == 0", "Every message is delivered."],
-]);
-
 /** False once the author has written the check's sentence. */
 export function hasGeneratedSentence({ expression, shows }: RawMap, catalogue: Catalogue): boolean {
 	const condition = asText(expression);
-	const generated = ["", condition, formerSentences.get(condition), checkSentence(condition, catalogue)];
+	const generated = ["", condition, checkSentence(condition, catalogue)];
 	return generated.includes(asText(shows));
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { parseExecutorName, parseExecutorOptions, type RunFlags } from "./run-flags.ts";
 
-test("--executor accepts groups as an alias of inline, and rejects unknown names", () => {
-	expect(["threads", "inline", "groups"].map(parseExecutorName)).toEqual(["threads", "inline", "inline"]);
+test("--executor rejects unknown names", () => {
+	expect(["threads", "inline"].map(parseExecutorName)).toEqual(["threads", "inline"]);
 	expect(() => parseExecutorName("fast")).toThrow('--executor must be one of threads, inline; found "fast"');
 });
 

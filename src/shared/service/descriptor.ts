@@ -66,8 +66,6 @@ export interface DescribedService<Definition> {
 	readonly unsafeSettings: readonly UnsafeSetting[];
 	/** Those on which no guarantee depends, such as Raft's pre-vote. They are tried if no unsafe one is to blame. */
 	readonly protectiveSettings: readonly ProtectiveSetting[];
-	/** Has no effect. It is accepted so that services written for earlier releases still compile. */
-	readonly quantities?: readonly unknown[];
 }
 
 /** `Definition` is the kernel's `ServiceDefinition`, which this layer cannot import. */

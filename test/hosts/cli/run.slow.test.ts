@@ -49,9 +49,9 @@ describe("quorate run", () => {
 		expect(runs.map(({ executor }) => executor)).toEqual(["inline", "threads", "threads", "inline"]);
 	});
 
-	test("--executor groups runs inline, also when paced and with the options of threads", async () => {
+	test("--executor inline also runs when paced and with the options of threads", async () => {
 		const options = ["--speed", "100x", "--ring-bytes", "1024", "--heap-mb", "256", "--watchdog", "60s"];
-		expect(await run("ping", "--executor", "groups", ...options)).toMatchObject({ code: 0, executor: "inline" });
+		expect(await run("ping", "--executor", "inline", ...options)).toMatchObject({ code: 0, executor: "inline" });
 	});
 
 	test("gives the same digest for every executor, speed, detail level and ring size", async () => {

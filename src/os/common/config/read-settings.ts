@@ -61,7 +61,7 @@ export interface ReadSettings<Settings extends readonly Setting[]> extends Setti
 }
 
 /** @throws SettingError unless the configuration is missing (null) or a mapping */
-export function toConfigMap(service: string, config: PlainValue): ConfigMap {
+function toConfigMap(service: string, config: PlainValue): ConfigMap {
 	if (config === null || config === undefined) return {};
 	if (!isConfigMap(config))
 		throw new SettingError({
@@ -93,7 +93,7 @@ function unknownKeyError(service: string, key: string, known: readonly string[])
 }
 
 /** @throws SettingErrors with every invalid value, unknown node and unknown key */
-export function parseConfig(
+function parseConfig(
 	service: string,
 	rules: readonly SettingRule[],
 	given: ConfigMap,
@@ -117,7 +117,7 @@ export function parseConfig(
 	return values;
 }
 
-export function createChecks(
+function createChecks(
 	service: string,
 	rules: readonly SettingRule[],
 	given: ConfigMap,

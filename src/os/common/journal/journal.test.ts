@@ -56,25 +56,3 @@ test("a full drive is reported", () => {
 	expect(states.synced).toBeGreaterThan(10);
 	expect(states.synced).toBeLessThan(60);
 });
-
-test("the deprecated names keep, isUntidy and tidy append and compact", () => {
-	const loaded: (readonly PlainValue[])[] = [];
-	const definition = service("counter", names, (ctx) => ({
-		*boot(): Task {
-			const journal = new Journal(ctx, "counter");
-			loaded.push(yield* journal.load());
-			for (let count = 1; count <= 64; count++) journal.keep(count);
-			yield* journal.synced();
-			if (journal.isUntidy(1)) yield* journal.tidy([64]);
-			journal.keep(65);
-			yield* journal.synced();
-		},
-	}));
-	const story: [number, string][] = [
-		[200_000, "crash n1"],
-		[300_000, "restart n1"],
-	];
-	const nodes = { n1: { services: ["counter"], disk: plainDisk } };
-	expect(runCluster([definition], { nodes, story, untilUs: 500_000 }, 1).exceptions).toEqual([]);
-	expect(loaded).toEqual([[], [64, 65]]);
-});

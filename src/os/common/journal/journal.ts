@@ -138,11 +138,4 @@ export class Journal {
 		for (const path of old) yield* this.#drive.remove(path);
 		yield* this.#drive.sync();
 	}
-
-	/** @deprecated Use `append`. */
-	readonly keep: Journal["append"] = this.append;
-	/** @deprecated Use `needsCompaction`. */
-	readonly isUntidy: Journal["needsCompaction"] = this.needsCompaction;
-	/** @deprecated Use `compact`. */
-	readonly tidy: Journal["compact"] = this.compact;
 }
