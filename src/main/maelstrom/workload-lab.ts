@@ -6,7 +6,6 @@ import { prepareSearch, type SearchSetup } from "../../engine/search/search-setu
 import {
 	clientService,
 	keyPoolWorkloads,
-	latestGeneratorVersion,
 	type WorkloadName,
 } from "../../os/maelstrom/config.ts";
 import { workloadInvariants } from "../../os/maelstrom/invariants.ts";
@@ -23,10 +22,9 @@ import { engineContext } from "../run/engine-context.ts";
 
 export const latencyDistributions = ["constant", "uniform", "exponential"] as const;
 
-/** The client's settings for transactions and `kafka`. Absent ones have the client's defaults, except the version. */
+/** The client's settings for transactions and `kafka`. Absent ones have the client's defaults. */
 export interface DataSettings {
 	readonly consistencyModels?: readonly ConsistencyModel[];
-	readonly generatorVersion?: number;
 	readonly keys?: number;
 	readonly transactionLength?: number;
 	readonly writesPerKey?: number;
@@ -102,7 +100,7 @@ function finalUs(options: WorkloadOptions): number {
 			return 6 * timeoutUs(options);
 		case "kafka":
 			// The poll of all keys may time out before the smaller ones begin.
-			return finalPatienceUs + (options.dataSettings.generatorVersion === 1 ? 2 : 3) * timeoutUs(options);
+			return finalPatienceUs + 3 * timeoutUs(options);
 		case "txn-rw-register":
 		case "txn-list-append":
 			return 3 * timeoutUs(options);
@@ -136,7 +134,6 @@ function clientConfig(options: WorkloadOptions): object {
 		timeout: formatDurationUs(timeoutUs(options)),
 		availability: options.availabilityRatio ?? (workload === "echo" ? 1 : 0),
 		...(workload === "broadcast" && { topology: options.topology }),
-		...(usesKeyPool(options) && { generatorVersion: latestGeneratorVersion }),
 		...options.dataSettings,
 	};
 }

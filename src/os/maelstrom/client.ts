@@ -124,7 +124,6 @@ export class WorkloadClient implements Service {
 		const stepsMean = workload === "kafka" ? 1 : (1 + transactionLength) / 2;
 		const stepCount = (stepsMean * rate * timeLimitUs) / usPerSecond;
 		return new KeyPool({
-			generatorVersion: this.#config.generatorVersion,
 			keyCount: keys,
 			writesPerKey,
 			writeCount: stepCount / 2,

@@ -24,7 +24,7 @@ test("clients that share a pool of keys must agree on its size and on the writes
 	expect(compile("workload: kafka", "workload: echo")).toThrow("all clients need the same workload");
 	expect(compile("workload: kafka", "workload: kafka, keys: 3")).toThrow(/keys of .* is 10, and keys of .* is 3/);
 	expect(compile("workload: kafka", "workload: kafka, writesPerKey: 3")).toThrow("all clients need the same value");
-	expect(compile("workload: kafka", "workload: kafka, generatorVersion: 2")).toThrow("all clients need the same value");
+	expect(compile("workload: kafka, generatorVersion: 1", "workload: kafka, generatorVersion: 2")).not.toThrow();
 	expect(compile("workload: kafka", "workload: kafka, keys: 10, rate: 1")).not.toThrow();
 	expect(compile("workload: lin-kv", "workload: lin-kv, keys: 5")).not.toThrow();
 });

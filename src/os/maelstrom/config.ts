@@ -1,7 +1,7 @@
 /** The settings of `maelstrom-client` in a lab file. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { Setting } from "../../shared/lab/settings.ts";
+import { isConfigMap, type Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type TopologyName, topologyNames } from "./topology.ts";
@@ -35,8 +35,6 @@ export const keyPoolWorkloads = ["kafka", ...transactionWorkloads] as const;
 const keyedWorkloads = ["lin-kv", ...keyPoolWorkloads] as const;
 
 export const rateMax = 100_000;
-/** Labs default to version 1, because saved sessions must keep their events. */
-export const latestGeneratorVersion = 2;
 
 export const clientSettings = [
 	{
@@ -136,17 +134,9 @@ export const clientSettings = [
 	{
 		key: "writesPerKey",
 		label: "Writes per key",
-		help: "The writes after which a new key replaces a key: at most with generator version 1, on average with 2.",
+		help: "The mean number of writes after which a new key replaces a key.",
 		type: { kind: "integer", from: 1, to: 100_000 },
 		default: 16,
-		onlyWith: { key: "workload", choices: keyPoolWorkloads },
-	},
-	{
-		key: "generatorVersion",
-		label: "Generator version",
-		help: "With 2, clients use the same key as often as in Maelstrom, and a final poll asks for all keys at once.",
-		type: { kind: "integer", from: 1, to: latestGeneratorVersion },
-		default: 1,
 		onlyWith: { key: "workload", choices: keyPoolWorkloads },
 	},
 	{
@@ -196,7 +186,7 @@ export interface ClientConfig extends Omit<ConfigOf<typeof clientSettings>, "top
 
 const isOneOf = (names: readonly WorkloadName[], workload: WorkloadName): boolean => names.includes(workload);
 
-const poolSettings = ["keys", "writesPerKey", "generatorVersion"] as const;
+const poolSettings = ["keys", "writesPerKey"] as const;
 
 /** Clients with different key pools would write the same value twice, and the checkers would blame the servers. */
 function refuseDisagreement(
@@ -216,9 +206,16 @@ function refuseDisagreement(
 	}
 }
 
+/** Stored labs and sessions can have `generatorVersion`, which has no effect. */
+function withoutGeneratorVersion(given: PlainValue): PlainValue {
+	if (!isConfigMap(given)) return given;
+	const { generatorVersion: _, ...others } = given;
+	return others;
+}
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
 export function readClientConfig(given: PlainValue, lab?: LabContext): ClientConfig {
-	const { config, refuse, remarkUnless } = readSettings(clientService, clientSettings, given, lab);
+	const { config, refuse, remarkUnless } = readSettings(clientService, clientSettings, withoutGeneratorVersion(given), lab);
 	const { workload } = config;
 	const recoveryAtUs = config.startAfterUs + config.timeLimitUs;
 	const finalAtUs = recoveryAtUs + config.recoveryUs;

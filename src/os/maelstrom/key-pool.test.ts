@@ -6,7 +6,7 @@ const writesPerKey = 16;
 const expectedWriteCount = 20_000;
 
 /** Random clients make `writeCount` writes, evenly spread over the time limit. The first client pauses in the middle. */
-function simulate(clientCount: number, writeCount: number, { keyCount = 10, generatorVersion = 2 } = {}) {
+function simulate(clientCount: number, writeCount: number, { keyCount = 10 } = {}) {
 	const generator = new Philox(1);
 	let drawCount = 0;
 	function ratio(): number {
@@ -18,7 +18,6 @@ function simulate(clientCount: number, writeCount: number, { keyCount = 10, gene
 		{ length: clientCount },
 		(_, clientIndex) =>
 			new KeyPool({
-				generatorVersion,
 				keyCount,
 				writesPerKey,
 				writeCount: expectedWriteCount,
@@ -44,12 +43,9 @@ test.each([
 	[3, 2 * expectedWriteCount],
 	[50, 5_000],
 ])("%i clients with %i writes never repeat a value of a key", (clientCount, writeCount) => {
-	for (const generatorVersion of [1, 2]) {
-		const writes = simulate(clientCount, writeCount, { keyCount: 3, generatorVersion });
-		expect(new Set(writes.map(({ key, value }) => `${key} ${value}`)).size).toBe(writes.length);
-		const valueMax = generatorVersion === 1 ? writesPerKey : Number.MAX_SAFE_INTEGER;
-		expect(writes.every(({ value }) => value >= 1 && value <= valueMax)).toBe(true);
-	}
+	const writes = simulate(clientCount, writeCount, { keyCount: 3 });
+	expect(new Set(writes.map(({ key, value }) => `${key} ${value}`)).size).toBe(writes.length);
+	expect(writes.every(({ value }) => value >= 1 && value <= Number.MAX_SAFE_INTEGER)).toBe(true);
 });
 
 // In Elle, two successive writes choose the same slot with probability 1/3, and one write in 16 retires its key: 31%.
@@ -68,9 +64,9 @@ test.each([
 	expect(share).toBeLessThan(0.35);
 });
 
-describe.each([1, 2])("generator version %i", (generatorVersion) => {
+describe("four clients", () => {
 	test.each([200, 2_000, expectedWriteCount])("clients share their keys if they manage %i writes", (writeCount) => {
-		const writes = simulate(4, writeCount, { generatorVersion });
+		const writes = simulate(4, writeCount);
 		const byKey = Map.groupBy(writes, ({ key }) => key);
 		expect(writes.length / byKey.size).toBeGreaterThan(writesPerKey / 3);
 		// A client that has paused joins the others again.
@@ -80,7 +76,7 @@ describe.each([1, 2])("generator version %i", (generatorVersion) => {
 	});
 
 	test("at the expected rate, there are about as many keys as if each got all its writes", () => {
-		const keys = new Set(simulate(4, expectedWriteCount, { generatorVersion }).map(({ key }) => key));
+		const keys = new Set(simulate(4, expectedWriteCount).map(({ key }) => key));
 		expect(keys.size).toBeLessThan((1.15 * expectedWriteCount) / writesPerKey);
 		expect(Math.max(...keys)).toBeLessThan(10_000);
 	});

@@ -5,11 +5,10 @@
  * @source Elle, the generator of `elle.txn`, for the distribution of keys
  */
 import type { Random } from "../../core/node-api.ts";
-import { type KeySequence, type SequenceOptions, TicketKeys, TimedKeys } from "./key-sequences.ts";
+import { KeySequence, type SequenceOptions } from "./key-sequences.ts";
 
 export interface KeyPoolOptions extends SequenceOptions {
-	/** All clients must agree on these two, and on `writesPerKey`. */
-	readonly generatorVersion: number;
+	/** All clients must agree on this, and on `writesPerKey`. */
 	readonly keyCount: number;
 	/** An estimate for all clients together. */
 	readonly writeCount: number;
@@ -29,14 +28,13 @@ export class KeyPool {
 	readonly #slots: readonly Slot[];
 
 	constructor(options: KeyPoolOptions) {
-		const { generatorVersion, keyCount, writeCount } = options;
+		const { keyCount, writeCount } = options;
 		const weights = Array.from({ length: keyCount }, (_, index) => 1 / (1 << Math.min(index, 30)));
 		const weightSum = weights.reduce((sum, weight) => sum + weight);
-		const Sequence = generatorVersion === 1 ? TicketKeys : TimedKeys;
 		this.#options = options;
 		this.#slots = weights.map((weight, index) => ({
 			index,
-			keys: new Sequence(options, { writeCount, weight, weightSum }),
+			keys: new KeySequence(options, { writeCount, weight, weightSum }),
 			lastWrittenKey: null,
 		}));
 	}
@@ -49,12 +47,9 @@ export class KeyPool {
 		return { key, value: slot.keys.takeValue() };
 	}
 
-	/** The key of this client's next write to a slot. In version 1, it is as often the key of its last write. */
+	/** The key of this client's next write to a slot. */
 	nextRead(): number {
-		const { generatorVersion, random } = this.#options;
-		const slot = this.#drawSlot();
-		if (generatorVersion === 1 && slot.lastWrittenKey !== null && random.chance(0.5)) return slot.lastWrittenKey;
-		return this.#currentKey(slot);
+		return this.#currentKey(this.#drawSlot());
 	}
 
 	/** One key for each slot, the busiest first. */

@@ -24,7 +24,7 @@ const invariants = Object.values(workloadInvariants);
 
 export const maelstromClientDefinition: ServiceDefinition = {
 	name: clientService,
-	version: 1,
+	version: 2,
 	names: [...rpcNames, ...historyFacts, pauseTimer, requestSpan, ...invariants.map(({ name }) => name)],
 	invariants,
 	settings: clientSettings,

@@ -177,9 +177,7 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	leaderless: () => fromLab("leaderless", { story: crashAndRestart("store-3") }),
 	maelstrom: maelstromPlan,
 	"maelstrom-kafka": kafkaPlan,
-	"maelstrom-kafka-2": () => kafkaPlan(", generatorVersion: 2"),
 	"maelstrom-txn": transactionPlan,
-	"maelstrom-txn-2": () => transactionPlan(", generatorVersion: 2"),
 	misbehaving: () => fromLab("misbehaving", { overrides: { variant: "throws" } }),
 	"movie-night": () =>
 		fromLab("movie-night", { story: [[1_000 * ms, 'ask laptop "play movie"'], ...crashAndRestart("chicago-edge-1")] }),

@@ -13,7 +13,6 @@ import { parseWholeNumber } from "../run-flags.ts";
 /** Each option's name and client setting, by its property in the flags. */
 const dataOptions = {
 	consistencyModels: { name: "--consistency-models", key: "consistencyModels" },
-	generatorVersion: { name: "--generator-version", key: "generatorVersion" },
 	keyCount: { name: "--key-count", key: "keys" },
 	maxTxnLength: { name: "--max-txn-length", key: "transactionLength" },
 	maxWritesPerKey: { name: "--max-writes-per-key", key: "writesPerKey" },

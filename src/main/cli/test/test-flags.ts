@@ -37,10 +37,6 @@ const labOptions = {
 	keyCount: ["--key-count <n>", "for transactions and kafka: keys in use at a time (default: 10)"],
 	maxTxnLength: ["--max-txn-length <n>", "most reads and writes in a transaction (default: 4)"],
 	maxWritesPerKey: ["--max-writes-per-key <n>", "for transactions and kafka: mean writes to a key (default: 16)"],
-	generatorVersion: [
-		"--generator-version <n>",
-		"for transactions and kafka: 1 repeats a run of Quorate 0.3 (default: 2)",
-	],
 } as const;
 
 const nemesisOptions = {

@@ -6,7 +6,7 @@ import type { Operation } from "../history.ts";
 import { listedOffsets, polledLogs } from "./replies.ts";
 
 const allPassed = { validReplies: "passed", progress: "passed", consistent: "passed" };
-const kafka = { workload: "kafka", rate: 300, generatorVersion: 2 };
+const kafka = { workload: "kafka", rate: 300 };
 const patient = { untilUs: 13_000_000 };
 const shared = (handler: Handler) => () => handler;
 const loadOf = (operations: readonly Operation[], name: string): readonly Operation[] =>
@@ -43,7 +43,7 @@ test("a poll is followed by the commit of its last offsets, and the next poll go
 
 test("only a client that crashes goes back to the committed offset of its key", () => {
 	function countRestarts(crashClients: string): number {
-		const config = { ...kafka, generatorVersion: 1, keys: 1, writesPerKey: 1_000, crashClients };
+		const config = { ...kafka, keys: 1, writesPerKey: 100_000, crashClients };
 		const load = loadOf(runWorkload(config, shared(logServer({ listedAhead: -1 }))).operations, "c1");
 		let listed: number | undefined;
 		let position = 0;

@@ -134,7 +134,7 @@ export class KafkaDriver implements Driver {
 	 * server does not return, it asks all servers in turn until its patience ends.
 	 */
 	*#readBack(): Task {
-		const { node, servers, keyPool, config } = this.#client;
+		const { node, servers, keyPool } = this.#client;
 		const deadlineUs = node.monoUs() + finalPatienceUs;
 		const ownServer = this.#client.pickServer();
 		const keys = keyPool.latestKeys().slice(0, keysPerPollMax).map(String);
@@ -143,7 +143,7 @@ export class KafkaDriver implements Driver {
 		if (this.#sent.size === 0) yield* this.#poll(new Map(keys.map((key) => [key, 0])), send);
 		// The unpolled keys come first, because the run may end before the others have their turn.
 		const remaining: Positions = new Map([...this.#unpolled, ...this.#sent.keys()].map((key) => [key, 0]));
-		if (config.generatorVersion > 1) yield* this.#pollAtOnce(ownServer, remaining);
+		yield* this.#pollAtOnce(ownServer, remaining);
 		yield* this.#drain(ownServer, remaining);
 		for (let isLastRound = false; remaining.size > 0 && !isLastRound;) {
 			yield* this.#client.sleep(Math.max(1, Math.min(finalPauseUs, deadlineUs - node.monoUs())));
