@@ -1,4 +1,4 @@
-/** Vite plugin that emits the instrumented QuickJS modules, the Python interpreter, and their licences. */
+/** Vite plugin that emits the instrumented QuickJS module, the Python interpreter, and their licences. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -6,7 +6,6 @@ import type { Plugin } from "vite";
 import { quickJsFileName } from "../../src/main/sandbox/install.ts";
 import { processImageName } from "../../src/main/sandbox/process/process-engine.ts";
 import { pythonFileNames } from "../../src/main/sandbox/python/python-engine.ts";
-import { sandboxVersions } from "../../src/shared/program/sandbox-version.ts";
 import { type LicenseEntry, licenseListName } from "../third-party-notices.ts";
 import { instrumentedQuickJs, quickJsPackage } from "./instrument.ts";
 import { readProcessFile } from "./python/process-image.ts";
@@ -57,8 +56,7 @@ export function engineAssets(): Plugin {
 		name: "quorate:engines",
 		apply: "build",
 		buildStart() {
-			for (const [fileName, version] of new Map(sandboxVersions.map((version) => [quickJsFileName(version), version])))
-				this.emitFile({ type: "asset", fileName, source: instrumentedQuickJs(version) });
+			this.emitFile({ type: "asset", fileName: quickJsFileName, source: instrumentedQuickJs() });
 			this.emitFile({
 				type: "asset",
 				fileName: licenseListName("quickjs"),

@@ -2,7 +2,7 @@
  * Decides where the instrumented module counts native stack frames. A function that calls nothing needs no count, and
  * any other counts its frame from entry to exit.
  *
- * That costs a quarter of the time, mostly in small helpers such as `JS_FreeValue`. From version 2 of the sandbox on,
+ * That would cost a quarter of the time, mostly in small helpers such as `JS_FreeValue`. So
  * these count nothing while they call each other in the order of `helpers`, which cannot recurse. Around any other
  * call, a helper counts the longest chain of helpers that can have led to it.
  */
@@ -63,12 +63,11 @@ function readFrame({ bytes, parameterCount }: FunctionBody): Frame {
 }
 
 /** @returns the counts by the index of the function */
-export function planFrames(bodies: readonly FunctionBody[], sparesHelpers: boolean): ReadonlyMap<number, FrameCounts> {
+export function planFrames(bodies: readonly FunctionBody[]): ReadonlyMap<number, FrameCounts> {
 	const frames = new Map(bodies.map((body) => [body.index, readFrame(body)]));
 	const plan = new Map<number, FrameCounts>();
 	for (const [index, { bytes, calls }] of frames)
 		plan.set(index, { entryBytes: calls.length === 0 ? 0 : bytes, bytesByCallOffset: new Map() });
-	if (!sparesHelpers) return plan;
 
 	const callerBytes = new Map<number, number>();
 	for (const [position, index] of helpers.entries()) {

@@ -19,4 +19,4 @@ const entry = new URL("../../src/main/sandbox/module-thread.ts", import.meta.url
 installModuleEngine(() => new WasiEngine({ entry }));
 installPythonEngine(() => new PythonEngine({ entry, readFile: readPythonFile }));
 installProcessEngine(() => new PythonProcessEngine(readProcessImage(readProcessFile)));
-installSandboxEngine((version) => new QuickJsEngine(instrumentedQuickJs(version), sandboxLimits[version]));
+installSandboxEngine(() => new QuickJsEngine(instrumentedQuickJs(), sandboxLimits));

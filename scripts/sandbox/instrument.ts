@@ -38,7 +38,6 @@ import {
 	withLength,
 	writeModule,
 } from "../../src/main/sandbox/wasm/wasm-binary.ts";
-import type { SandboxVersion } from "../../src/shared/program/sandbox-version.ts";
 import { type FrameCounts, type FunctionBody, planFrames } from "./frame-plan.ts";
 import { patchBody } from "./patches.ts";
 
@@ -152,8 +151,8 @@ const rejectionTracker = {
 	].flat(),
 } as const;
 
-/** The module that this version of the sandbox runs. */
-export function instrumentedQuickJs(version: SandboxVersion): Uint8Array<ArrayBuffer> {
+/** The module that the sandbox runs. */
+export function instrumentedQuickJs(): Uint8Array<ArrayBuffer> {
 	const original = readFileSync(createRequire(import.meta.url).resolve(`${quickJsPackage}/wasm`));
 	if (createHash("sha256").update(original).digest("hex") !== pinned.sha256) {
 		throw new Error(
@@ -163,14 +162,13 @@ export function instrumentedQuickJs(version: SandboxVersion): Uint8Array<ArrayBu
 	const sections = readSections(original);
 	const { typeCount, byBody } = readSignatures(sections);
 	const reader = sectionReader(sections, sectionIds.code);
-	const isTuned = version >= 2;
 	const functions = reader
 		.vector(() => reader.sized())
 		.map((bytes, position) => {
 			const index = pinned.importedFunctions + position;
-			return { ...(byBody[position] as Signature), index, bytes: isTuned ? patchBody(bytes, index) : bytes };
+			return { ...(byBody[position] as Signature), index, bytes: patchBody(bytes, index) };
 		});
-	const frames = planFrames(functions, isTuned);
+	const frames = planFrames(functions);
 	const bodies = functions.map((body) => instrumentBody(body, frames.get(body.index) as FrameCounts));
 	replaceItems(sections, sectionIds.code, [...bodies, withLength(rejectionTracker.body)]);
 	appendItems(sections, sectionIds.type, [rejectionTracker.type]);

@@ -15,7 +15,6 @@ import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
 import { QuickJsEngine } from "../../src/main/sandbox/quickjs-engine.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";
 import { testVerdict } from "../../src/shared/batch/test-verdict.ts";
-import { latestSandboxVersion } from "../../src/shared/program/sandbox-version.ts";
 import { formatThousands, usPerSecond } from "../../src/shared/units.ts";
 import { challenges } from "./challenges.ts";
 import { instrumentedQuickJs } from "./instrument.ts";
@@ -37,8 +36,8 @@ const quantities = [
 ] as const;
 type Quantity = (typeof quantities)[number];
 
-const limits = sandboxLimits[latestSandboxVersion];
-const engine = new QuickJsEngine(instrumentedQuickJs(latestSandboxVersion), limits);
+const limits = sandboxLimits;
+const engine = new QuickJsEngine(instrumentedQuickJs(), limits);
 const peaks = new Map<Quantity, number>();
 
 function recordPeak(quantity: Quantity, amount: number): void {

@@ -1,5 +1,5 @@
 /**
- * Corrects two slow paths of the pinned QuickJS module, from version 2 of the sandbox on. QuickJS-ng 0.12.1 is the
+ * Corrects two slow paths of the pinned QuickJS module. QuickJS-ng 0.12.1 is the
  * newest that quickjs-emscripten builds. Each patch replaces instructions in one function, and changes no result.
  */
 import { type Code, constant } from "../../src/main/sandbox/wasm/counter-code.ts";

@@ -3,7 +3,7 @@
  * events, its version must say so. `node scripts/keep-fixed-runs.ts` keeps the new events.
  */
 import { expect, test } from "vitest";
-import { changedSandboxVersions, sandboxAdvice } from "../../test/support/programs/sandbox-fingerprint.ts";
+import { hasSandboxChanged, sandboxAdvice } from "../../test/support/programs/sandbox-fingerprint.ts";
 import { fixedPlans } from "../../test/support/runs/fixed-plans.ts";
 import {
 	detectChange,
@@ -28,6 +28,6 @@ test.each(storedRuns)("the parts in the run %s do what their versions did, and p
 	expect(malformedFacts.found).toEqual({});
 });
 
-test("each version of the sandbox has its stored engine, limits and guest code", () => {
-	expect(changedSandboxVersions(), sandboxAdvice).toEqual([]);
+test("the sandbox has its stored engine, limits and guest code", () => {
+	expect(hasSandboxChanged(), sandboxAdvice).toBe(false);
 });

@@ -128,15 +128,6 @@ test("a name that is never measured changes no event", () => {
 	expect(runApi(`${body} // node.measure("a", 1)`).digest).toBe(runApi(body).digest);
 });
 
-test("sandbox version 2 has no measures", () => {
-	const run = runApi('node.measure("a", 1)', { sandboxVersion: 2 });
-	expect(run.plan.names).not.toContain("a");
-	expect(run.error?.message).toMatch(/not a function/);
-	const forged =
-		'Array.prototype.toJSON = () => { delete Array.prototype.toJSON; return ["measure", "a", 1]; }; node.log(1)';
-	expect(runApi(forged, { sandboxVersion: 2 }).error?.message).toMatch(/changed a built-in object/);
-});
-
 describe("Maelstrom's protocol sends a number to the address measure", () => {
 	const lineWith = (value: unknown): string =>
 		JSON.stringify({ src: "n1", dest: "measure", body: { name: "delay", value } });
@@ -147,8 +138,6 @@ describe("Maelstrom's protocol sends a number to the address measure", () => {
 	test("from JavaScript", () => {
 		expect(measured(runProgram({ files: { "main.js": script(7) }, config }).list)).toEqual(["n1 delay 7"]);
 		expect(runProgram({ files: { "main.js": script(0.5) }, config }).error?.message).toMatch(/whole number/);
-		const earlier = runProgram({ files: { "main.js": script(7) }, config, sandboxVersion: 2 });
-		expect(earlier.error?.message).toMatch(/no node called "measure"/);
 	});
 
 	test("from WebAssembly", () => {

@@ -39,21 +39,15 @@ describe("the log", () => {
 	/** Writes one newline to stderr, five times. */
 	const writeFiveLines = `i32.const 700 i32.const 708 i32.store i32.const 704 i32.const 1 i32.store
 		i32.const 708 i32.const 10 i32.store ${`${callImport("fd_write", 2, 700, 1, 712)} `.repeat(5)}`;
-	const lastLineOfVersion2 = "The log keeps only the first 5,000 lines after a node starts.";
 
 	test("of a script that logs a few lines for each message is complete", () => {
 		const expected = Array.from({ length: 5 * 1_201 }, (_, index) => String(index + 1));
 		expect(runScript(logFiveLines, 1_200).log("n1")).toEqual(expected);
-		expect(runScript(logFiveLines, 1_200, { sandboxVersion: 2 }).log("n1")).toEqual([
-			...expected.slice(0, 5_000),
-			lastLineOfVersion2,
-		]);
 	});
 
 	test("of such a module is complete too", () => {
-		const logOf = (options: Options): readonly string[] => runModule(writeFiveLines, 1_200, options).log("n1");
-		expect(logOf({}).filter((line) => line === "")).toHaveLength(5 * 1_201);
-		expect(logOf({ sandboxVersion: 2 }).slice(4_999, 5_002)).toEqual(["", lastLineOfVersion2]);
+		const log = runModule(writeFiveLines, 1_200).log("n1");
+		expect(log.filter((line) => line === "")).toHaveLength(5 * 1_201);
 	});
 
 	test("of a program that logs more keeps the first lines of each step, and says so once", () => {
@@ -63,11 +57,10 @@ describe("the log", () => {
 	});
 });
 
-test("a script may keep 20,000 retries of 2 KB each, which the earlier sandbox refused", () => {
+test("a script may keep 20,000 retries of 2 KB each", () => {
 	const body = `const retry = async (write) => { await node.sleep("1h"); node.log(write); };
 		for (let step = 0; step < 20; step++, await node.sleep(10)) for (let i = 0; i < 1000; i++) retry("x".repeat(2000));`;
 	expect(runApi(body).crashes).toEqual([]);
-	expect(runApi(body, { sandboxVersion: 2 }).error?.message).toContain("more than 16 MiB");
 });
 
 describe("a stop names what filled the limit", () => {
@@ -83,7 +76,7 @@ describe("a stop names what filled the limit", () => {
 		expect(messageOf(`${fill} node.on("gossip", () => {}); node.every(5, work);`, { client })).toMatch(/for timers\.$/);
 	});
 
-	test("memory: its growth and the waiting timers, and an earlier sandbox says what it always said", () => {
+	test("memory: its growth and the waiting timers", () => {
 		const body = `const kept = []; node.every(10, () => { kept.push(new ArrayBuffer(2 ** 22)); node.after("1h", () => {}); });`;
 		const [, limit, before, half, ago, timers] =
 			/than (\d+) MiB.* It had (\d+) MiB before this step, and (\d+) MiB (\d+) ms earlier\. (\d+) timers/
@@ -92,9 +85,6 @@ describe("a stop names what filled the limit", () => {
 		// Each period adds 4 MiB and one timer.
 		expect([Math.ceil(before! / 4), timers]).toEqual([limit! / 4, limit! / 4]);
 		expect(ago).toBe(10 * ((before! - half!) / 4 + 1));
-		expect(messageOf(body, { sandboxVersion: 2 })).toBe(
-			"The program needs more than 16 MiB of memory. Look for a list or text that keeps growing.",
-		);
 	});
 
 	test.each([
@@ -148,8 +138,7 @@ describe("an obstacle", () => {
 		expect(obstaclesOf(runModule(code, 3))).toEqual(obstacles);
 	});
 
-	test("is not logged for the script of an ordinary lab, or by an earlier sandbox", () => {
+	test("is not logged for the script of an ordinary lab", () => {
 		expect(runApi("new ArrayBuffer(2e9);").log()).toEqual([]);
-		expect(obstaclesOf(runModule(openFile, 3, { sandboxVersion: 2 }))).toEqual([]);
 	});
 });

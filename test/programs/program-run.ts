@@ -19,8 +19,6 @@ export interface ProgramRunOptions {
 	readonly story?: readonly string[];
 	readonly duration?: string;
 	readonly seed?: number;
-	/** By default the latest. */
-	readonly sandboxVersion?: 2 | 3;
 	/** Inspects every node at this interval. */
 	readonly inspectEveryUs?: number;
 }
@@ -33,7 +31,6 @@ function programLab({
 	config = {},
 	story = [],
 	duration = "3s",
-	sandboxVersion,
 }: ProgramRunOptions): string {
 	const services = [{ service: `./${Object.keys(files)[0]}`, config }];
 	const servers = Array.from({ length: count }, (_, index) => ({ name: `n${index + 1}`, services, ...node }));
@@ -45,8 +42,7 @@ function programLab({
 		nodes.slice(index + 1).map((b) => ({ between: [a.name, b.name], latency: "10ms" })),
 	);
 	const lab = { format: 1, id: "test", title: "Test", shows: "Test.", duration, nodes, links, story };
-	const text = attachFiles(JSON.stringify(lab), new Map(Object.entries(files)));
-	return sandboxVersion === undefined ? text : text.replace(/(?<=\n# sandbox version )\d+/, String(sandboxVersion));
+	return attachFiles(JSON.stringify(lab), new Map(Object.entries(files)));
 }
 
 export function runProgram(options: ProgramRunOptions) {

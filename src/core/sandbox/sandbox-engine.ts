@@ -4,7 +4,6 @@
  */
 import { assert, QuorateError } from "../../shared/errors.ts";
 import type { PackedModule } from "../../shared/program/program.ts";
-import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
 import type { ProcessSandbox } from "./process-api.ts";
 import type { Sandbox, SandboxScript } from "./sandbox-api.ts";
@@ -41,7 +40,7 @@ export interface ProcessEngine {
 
 /** The engines with which a node runs programs. Each is asked for only when a program needs it. */
 export interface SandboxEngines {
-	javascript(version: SandboxVersion): SandboxEngine;
+	javascript(): SandboxEngine;
 	python(): SandboxEngine;
 	module(): ModuleEngine;
 	process(): ProcessEngine;
@@ -74,18 +73,17 @@ export function installProcessEngine(create: () => ProcessEngine): void {
 	processEngine = null;
 }
 
-let createEngine: ((version: SandboxVersion) => SandboxEngine) | null = null;
-const engines = new Map<SandboxVersion, SandboxEngine>();
+let createEngine: (() => SandboxEngine) | null = null;
+let engine: SandboxEngine | null = null;
 
-/** `create` is called when the first sandbox of a version is opened. A thread keeps the engines that it has created. */
-export function installSandboxEngine(create: (version: SandboxVersion) => SandboxEngine): void {
+/** `create` is called when the thread opens its first JavaScript program. A thread keeps the engine that it has created. */
+export function installSandboxEngine(create: () => SandboxEngine): void {
 	createEngine = create;
 }
 
-export function sandboxEngine(version: SandboxVersion): SandboxEngine {
+export function sandboxEngine(): SandboxEngine {
 	assert(createEngine !== null, "this thread's entry point installs a sandbox engine");
-	const engine = engines.get(version) ?? createEngine(version);
-	engines.set(version, engine);
+	engine ??= createEngine();
 	return engine;
 }
 
@@ -143,11 +141,10 @@ function onHost<Result>(action: () => Result): Result {
 export function openSandbox(
 	engines: SandboxEngines,
 	scripts: readonly SandboxScript[],
-	version: SandboxVersion,
 	options: SandboxOptions,
 ): OpenSandbox {
 	return guardSandbox(() => {
-		const engine = isPythonPath(scripts[0]?.name ?? "") ? engines.python() : engines.javascript(version);
+		const engine = isPythonPath(scripts[0]?.name ?? "") ? engines.python() : engines.javascript();
 		return engine.open(scripts, options);
 	});
 }

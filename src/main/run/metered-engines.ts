@@ -8,7 +8,6 @@ import {
 	type SandboxEngine,
 	type SandboxEngines,
 } from "../../core/sandbox/sandbox-engine.ts";
-import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 
 /** A peek copies the sandbox's memory, which takes about as long as this many instructions. */
 const copying = { fuel: 200_000, bytesPerFuel: 32 };
@@ -16,8 +15,8 @@ const copying = { fuel: 200_000, bytesPerFuel: 32 };
 export class MeteredEngines implements SandboxEngines {
 	usedFuel = 0;
 
-	javascript(version: SandboxVersion): SandboxEngine {
-		return { open: (scripts, options) => this.#meter(installedEngines.javascript(version).open(scripts, options)) };
+	javascript(): SandboxEngine {
+		return { open: (scripts, options) => this.#meter(installedEngines.javascript().open(scripts, options)) };
 	}
 
 	python(): SandboxEngine {

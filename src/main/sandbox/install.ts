@@ -6,7 +6,6 @@ import {
 	installPythonEngine,
 	installSandboxEngine,
 } from "../../core/sandbox/sandbox-engine.ts";
-import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { sandboxLimits } from "./limits.ts";
 import type { MemoryBudget } from "./memory-budget.ts";
 import { WasiEngine, type WasiEngineOptions } from "./module-engine.ts";
@@ -15,8 +14,8 @@ import { PythonEngine, type PythonEngineOptions } from "./python/python-engine.t
 import type { PythonImage } from "./python/python-process.ts";
 import { QuickJsEngine } from "./quickjs-engine.ts";
 
-/** The instrumented module, beside the built entry files. It has not changed since version 2. */
-export const quickJsFileName = (version: SandboxVersion): string => `quickjs-${Math.min(version, 2)}.wasm`;
+/** The instrumented module, beside the built entry files. */
+export const quickJsFileName = "quickjs-2.wasm";
 
 export interface EngineOptions extends Pick<WasiEngineOptions, "load">, Pick<PythonEngineOptions, "programs"> {
 	readonly memories: MemoryBudget;
@@ -43,8 +42,7 @@ export function installEngines(locate: Locate, options: EngineOptions): void {
 		() => new PythonProcessEngine(options.borrowProcessImage?.() ?? loadProcessImage(locate), options),
 	);
 	// V8 shares the compiled code between the threads that load the same bytes.
-	installSandboxEngine((version) => {
-		const wasm = readFile(locate(quickJsFileName(version)));
-		return new QuickJsEngine(wasm, sandboxLimits[version], { memories: options.memories });
-	});
+	installSandboxEngine(
+		() => new QuickJsEngine(readFile(locate(quickJsFileName)), sandboxLimits, { memories: options.memories }),
+	);
 }

@@ -1,9 +1,8 @@
 /**
- * The limits of each version of the sandbox. All are counts, so a program stops at the same event on every computer. A
+ * The limits of the sandbox. All are counts, so a program stops at the same event on every computer. A
  * unit of fuel is about one bytecode instruction; a current processor uses 100 million a second or more.
  * docs/development/sandbox.md derives them from measurements.
  */
-import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 
 export interface SandboxLimits {
 	readonly callFuel: number;
@@ -23,7 +22,7 @@ export interface SandboxLimits {
 	readonly longCalls: { readonly fromFuel: number; readonly reserveFuel: number; readonly fuelPerUs: number };
 	readonly heapBytes: number;
 	/** A call of a sandbox with a large heap has more fuel, because collecting garbage visits the whole heap. */
-	readonly heapBytesPerMillionFuel?: number;
+	readonly heapBytesPerMillionFuel: number;
 	/** Shared equally by a lab's sandboxes. */
 	readonly labHeapBytes: number;
 	/** Estimated native stack. Node's main thread has 984 KiB. */
@@ -35,37 +34,19 @@ export interface SandboxLimits {
 	readonly outputCount: number;
 }
 
-const firstLimits: SandboxLimits = {
+export const sandboxLimits: SandboxLimits = {
 	callFuel: 20_000_000,
 	peekFuel: 5_000_000,
 	loadFuel: 100_000_000,
-	work: { reserveFuel: 100_000_000, fuelPerUs: 100, fuelPerCall: 5_000, fuelPerOutput: 2_000, fuelPerOutputByte: 16 },
+	work: { reserveFuel: 250_000_000, fuelPerUs: 1_500, fuelPerCall: 5_000, fuelPerOutput: 2_000, fuelPerOutputByte: 16 },
 	longCalls: { fromFuel: 5_000_000, reserveFuel: 50_000_000, fuelPerUs: 1 },
-	heapBytes: 16 * 1_048_576,
+	heapBytes: 192 * 1_048_576,
 	labHeapBytes: 1_024 * 1_048_576,
 	frameBytes: 576 * 1_024,
 	stackBytes: 1_048_576,
 	outputBytes: 4 * 1_048_576,
 	outputCount: 10_000,
-};
-
-const secondLimits: SandboxLimits = {
-	...firstLimits,
-	work: { ...firstLimits.work, reserveFuel: 250_000_000, fuelPerUs: 500 },
-};
-
-const thirdLimits: SandboxLimits = {
-	...secondLimits,
-	work: { ...secondLimits.work, fuelPerUs: 1_500 },
-	heapBytes: 192 * 1_048_576,
 	heapBytesPerMillionFuel: 2 * 1_048_576,
-};
-
-export const sandboxLimits: { readonly [version in SandboxVersion]: SandboxLimits } = {
-	1: firstLimits,
-	2: secondLimits,
-	3: thirdLimits,
-	4: thirdLimits,
 };
 
 /** Probes multiply the fuel of a tight loop. A call that ends in the real run must also end in its trace. */

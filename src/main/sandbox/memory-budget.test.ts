@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { instrumentedQuickJs } from "../../../scripts/sandbox/instrument.ts";
 import { countRetained, runFinalizers } from "../../../test/support/hosts/garbage-collection.ts";
-import { latestSandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { InstancePool } from "./instance-pool.ts";
 import { sandboxLimits } from "./limits.ts";
 import { createSlotTable, SharedMemoryBudget } from "./memory-budget.ts";
@@ -41,8 +40,8 @@ test("the exit of a thread frees its slots and those of the threads below it", (
 
 test("scripts take turns with the memories that are left, and keep their state", () => {
 	const memories = budgetOf(4);
-	const limits = sandboxLimits[latestSandboxVersion];
-	const engine = new QuickJsEngine(instrumentedQuickJs(latestSandboxVersion), limits, { memories });
+	const limits = sandboxLimits;
+	const engine = new QuickJsEngine(instrumentedQuickJs(), limits, { memories });
 	const code = `let seen = ""; quorateHost.onCall = (input) => quorateHost.emit((seen += input));`;
 	const sandboxes = [0, 1, 2, 3].map(() => engine.open([{ name: "p.js", code }], { sandboxCount: 4, nowUs: () => 0 }));
 	for (const [index, sandbox] of sandboxes.entries()) sandbox.call(String(index));

@@ -2,7 +2,6 @@ import { runInNewContext } from "node:vm";
 import { describe, expect, test } from "vitest";
 import { instrumentedQuickJs } from "../../../scripts/sandbox/instrument.ts";
 import { type OpenSandbox, type SandboxEngine, sandboxEngine } from "../../core/sandbox/sandbox-engine.ts";
-import { latestSandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { sandboxLimits } from "./limits.ts";
 import { QuickJsEngine } from "./quickjs-engine.ts";
 
@@ -15,7 +14,7 @@ interface Options {
 /** `body` starts on line 2 of `p.js`. */
 function open(
 	body: string,
-	{ engine = sandboxEngine(latestSandboxVersion), sandboxCount = 1, nowUs = () => 0 }: Options = {},
+	{ engine = sandboxEngine(), sandboxCount = 1, nowUs = () => 0 }: Options = {},
 ): OpenSandbox {
 	const code = `const { emit } = quorateHost; let state = []; quorateHost.onCall = (input) => {\n${body}\n};`;
 	return engine.open([{ name: "p.js", code }], { sandboxCount, nowUs });
@@ -38,7 +37,7 @@ describe("a call", () => {
 			host.onCall = async () => { await 0; host.emit("job"); };
 			host.onIdle = () => { host.emit("idle"); if (count++ === 0) host.onCall(); };`;
 		expect(
-			sandboxEngine(latestSandboxVersion)
+			sandboxEngine()
 				.open([{ name: "p.js", code }], { sandboxCount: 1, nowUs: () => 0 })
 				.call("").output,
 		).toEqual(["job", "idle", "job", "idle"]);
@@ -80,7 +79,7 @@ describe("a call", () => {
 });
 
 describe("the patched engine", () => {
-	const engine = sandboxEngine(latestSandboxVersion);
+	const engine = sandboxEngine();
 
 	test.each([
 		["small integers", "i"],
@@ -174,8 +173,8 @@ describe("a sandbox's memory", () => {
 
 	test("is unaffected by earlier users of its instance, by peeks, and by taking turns with others", () => {
 		// The memory has to grow to reach this limit.
-		const limits = { ...sandboxLimits[latestSandboxVersion], heapBytes: 24 * 1_048_576 };
-		const engine = new QuickJsEngine(instrumentedQuickJs(latestSandboxVersion), limits, { instancesMax: 1 });
+		const limits = { ...sandboxLimits, heapBytes: 24 * 1_048_576 };
+		const engine = new QuickJsEngine(instrumentedQuickJs(), limits, { instancesMax: 1 });
 		const fresh = history(open(body, { engine }));
 		expect(fresh.at(-1)).toMatchObject({ stop: { reason: "memory" } });
 		expect(history(open(body, { engine }))).toEqual(fresh);

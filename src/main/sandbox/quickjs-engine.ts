@@ -45,7 +45,7 @@ class QuickJsSandbox implements OpenSandbox {
 
 	call(input: string): SandboxResult {
 		if (this.#stop !== null) return { output: [], stop: this.#stop };
-		const { callFuel, heapBytes, heapBytesPerMillionFuel = Number.POSITIVE_INFINITY } = this.#limits;
+		const { callFuel, heapBytes, heapBytesPerMillionFuel } = this.#limits;
 		const instance = this.#instance();
 		const collectionFuel = 1_000_000 * Math.floor(instance.heapBytes / heapBytesPerMillionFuel);
 		const fuel = callFuel + collectionFuel;

@@ -2,7 +2,6 @@
  * Parses the runtime's effects. A program shares its built-ins with the runtime and can make it say anything, so
  * nothing is trusted.
  */
-import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { delayUsMax, type Effect, jsonDepthMax } from "./protocol.ts";
 
 type Check = (value: unknown) => boolean;
@@ -70,9 +69,9 @@ const damagedRuntime: Effect = [
 ];
 
 /** A text that is no effect becomes a failure. */
-export function parseEffect(json: string, version: SandboxVersion): Effect {
+export function parseEffect(json: string): Effect {
 	const effect = tryParseJson(json);
 	const isValid =
 		Array.isArray(effect) && checksByKind.get(effect[0])?.every((check, index) => check(effect[index + 1])) === true;
-	return isValid && (effect[0] !== "measure" || version >= 3) ? (effect as unknown as Effect) : damagedRuntime;
+	return isValid ? (effect as unknown as Effect) : damagedRuntime;
 }

@@ -1,7 +1,6 @@
 /** Sends a program's messages, and stops a program that sends without end, such as one that answers answers. */
 import type { NodeContext } from "../../core/node-api.ts";
 import { type MaelstromBody, type ProgramMessage, programMessageName } from "../../shared/program/message.ts";
-import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { shorten } from "./program-log.ts";
 
@@ -9,7 +8,7 @@ import { shorten } from "./program-log.ts";
 const messagesMax = 250_000;
 const charactersMax = 250_000_000;
 
-/** From sandbox version 2 on. docs/development/sandbox.md derives the rates from measurements. */
+/** docs/development/sandbox.md derives the rates from measurements. */
 const messagesPerSecond = 20_000;
 const charactersPerSecond = 10_000_000;
 const messageCharactersMax = 1_000_000;
@@ -21,13 +20,11 @@ export type ForwardedMessage = readonly [...ProgramMessage, src?: string];
 export class Outbox {
 	readonly #ctx: NodeContext;
 	readonly #addresses: ReadonlySet<string>;
-	readonly #version: SandboxVersion;
 	#refilledLocalUs = 0;
 	#messageCount = 0;
 	#characterCount = 0;
 
-	constructor(ctx: NodeContext, version: SandboxVersion) {
-		this.#version = version;
+	constructor(ctx: NodeContext) {
 		this.#ctx = ctx;
 		this.#addresses = new Set(ctx.nodes.map(({ name }) => name));
 	}
@@ -38,16 +35,15 @@ export class Outbox {
 			return `there is no node called ${JSON.stringify(to)}. The nodes are ${[...this.#addresses].join(", ")}`;
 		const json = JSON.stringify(body);
 		const type = typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "";
-		const latest = this.#version < 3 ? "" : ` (the latest: "${type}" to ${to})`;
-		if (this.#version > 1) this.#refillBuckets();
+		const latest = ` (the latest: "${type}" to ${to})`;
+		this.#refillBuckets();
 		this.#characterCount += json.length;
 		if (json.length > messageCharactersMax)
 			return `a message has more than ${formatThousands(messageCharactersMax)} characters${latest}`;
-		const period = this.#version === 1 ? "" : " in a short time";
 		if (++this.#messageCount > messagesMax)
-			return `the node sent more than ${formatThousands(messagesMax)} messages${period}${latest}. Do nodes answer each other without end?`;
+			return `the node sent more than ${formatThousands(messagesMax)} messages in a short time${latest}. Do nodes answer each other without end?`;
 		if (this.#characterCount > charactersMax)
-			return `the node sent more than ${formatThousands(charactersMax)} characters${period}${latest}. Do its messages keep growing?`;
+			return `the node sent more than ${formatThousands(charactersMax)} characters in a short time${latest}. Do its messages keep growing?`;
 		const message: ProgramMessage = [type, json];
 		this.#ctx.send(
 			to,

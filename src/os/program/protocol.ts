@@ -29,7 +29,7 @@ export type GuestEvent =
 	| readonly [kind: "result", id: number, value?: unknown]
 	| readonly [kind: "show"];
 
-/** Before sandbox version 3 there is no `logLinesLeft`: the program's runtime counts down from `logLinesMax`. */
+/** A peek has no `logLinesLeft`. */
 export type GuestInput = readonly [monoUs: number, wallUs: number, event: GuestEvent, logLinesLeft?: number];
 
 /** `api`: the default export gets a `Node`. `stdio`: Maelstrom's protocol. */

@@ -5,11 +5,6 @@ import { formatLogEntry, type SandboxObstacle } from "../../shared/events/record
 import { nodesMax } from "../../shared/plan/plan.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import type { Program, ProgramConfig } from "../../shared/program/program.ts";
-import {
-	firstSandboxVersion,
-	moduleSandboxVersion,
-	type SandboxVersion,
-} from "../../shared/program/sandbox-version.ts";
 import { ApiMessages } from "./api-messages.ts";
 import { Backlog, itemBytesWith } from "./backlog.ts";
 import { isJsonObject, parseEffect, tryParseJson } from "./effects.ts";
@@ -65,13 +60,11 @@ export class RunningProgram implements GuestPort {
 	readonly #program: Program;
 	readonly #info: StartInfo;
 	readonly #sandbox: Sandbox;
-	readonly #sandboxVersion: SandboxVersion;
 	/** True for modules, and in every test with a workload. */
 	readonly #hasLatestProtocol: boolean;
 	readonly #showsReports: boolean;
 	readonly #log: ProgramLog;
-	/** Undefined before sandbox version 3, whose events say nothing of usage and obstacles. */
-	readonly #usage: ProgramUsage | undefined;
+	readonly #usage = new ProgramUsage();
 	readonly #outbox: Outbox;
 	readonly #measures: ProgramMeasures;
 	readonly #backlog: Backlog;
@@ -97,16 +90,13 @@ export class RunningProgram implements GuestPort {
 			ctx.programs.find(({ entry }) => entry === config.entry) ??
 			fail(`program: the lab has no program ${config.entry}`);
 		this.#info = describeStart(ctx, config, this.#program);
-		const { wasm, sandboxVersion = wasm === undefined ? firstSandboxVersion : moduleSandboxVersion } = this.#program;
-		this.#sandboxVersion = sandboxVersion;
-		this.#sandbox =
-			wasm === undefined ? ctx.openSandbox(scriptsOf(this.#program), sandboxVersion) : ctx.openModule(wasm);
+		const { wasm } = this.#program;
+		this.#sandbox = wasm === undefined ? ctx.openSandbox(scriptsOf(this.#program)) : ctx.openModule(wasm);
 		this.#hasLatestProtocol = wasm !== undefined || config.config.protocolVersion === latestProtocolVersion;
 		this.#showsReports = config.showsReports === true;
 		// The log of an exercise's script is not refilled, because its lines count towards a tight limit on events.
-		this.#log = new ProgramLog((text, level) => ctx.log(text, level), sandboxVersion >= 3 && this.#hasLatestProtocol);
-		this.#usage = sandboxVersion >= 3 ? new ProgramUsage() : undefined;
-		this.#outbox = new Outbox(ctx, sandboxVersion);
+		this.#log = new ProgramLog((text, level) => ctx.log(text, level), this.#hasLatestProtocol);
+		this.#outbox = new Outbox(ctx);
 		this.#measures = new ProgramMeasures(ctx, this.#program.measures);
 		this.#backlog = new Backlog(ctx, this);
 		this.#disk = new ProgramDisk(ctx, this, this.#backlog);
@@ -139,7 +129,7 @@ export class RunningProgram implements GuestPort {
 		if (this.#mode !== "api") return {};
 		const input: GuestInput = [...this.#clocks, ["show"]];
 		const { output, stop } = this.#sandbox.peek(JSON.stringify(input));
-		const effects = output.map((json) => parseEffect(json, this.#sandboxVersion));
+		const effects = output.map(parseEffect);
 		const failure = findFailure(effects, stop);
 		if (failure !== null) return { error: describeFailure(failure, this.#program, startCause).split("\n")[0] ?? "" };
 		return (effects.findLast((effect) => effect[0] === "shown")?.[1] ?? {}) as Inspection;
@@ -149,10 +139,9 @@ export class RunningProgram implements GuestPort {
 		this.cause = cause === startCause && event[0] === "result" ? resumedStartCause : cause;
 		this.#clocks = [this.#ctx.monoUs(), this.#ctx.wallUs()];
 		this.#log.earn();
-		const input: GuestInput =
-			this.#usage === undefined ? [...this.#clocks, event] : [...this.#clocks, event, this.#log.linesLeft];
+		const input: GuestInput = [...this.#clocks, event, this.#log.linesLeft];
 		const result = this.#sandbox.call(JSON.stringify(input));
-		const effects = result.output.map((json) => parseEffect(json, this.#sandboxVersion));
+		const effects = result.output.map(parseEffect);
 		const failure = findFailure(effects, this.#account(result, effects));
 		this.#log.beginStep();
 		if (failure !== null) this.#failStep(effects, failure);
@@ -162,7 +151,7 @@ export class RunningProgram implements GuestPort {
 
 	send(to: string, body: MaelstromBody, src?: string): void {
 		// Maelstrom's protocol has only messages.
-		const isMeasure = to === measureAddress && this.#sandboxVersion >= 3 && !this.#info.addresses.includes(to);
+		const isMeasure = to === measureAddress && !this.#info.addresses.includes(to);
 		const problem = isMeasure ? this.#measures.record(body.name, body.value) : this.#outbox.send(to, body, src);
 		if (problem !== null) this.fail({ message: problem });
 		// A message to a peer can have the same type as a report.
@@ -177,7 +166,6 @@ export class RunningProgram implements GuestPort {
 	/** Records what a step has used and missed. Returns its stop, with what filled the limit. */
 	#account(result: SandboxResult, effects: readonly Effect[]): SandboxStop | null {
 		const { stop } = result;
-		if (this.#usage === undefined) return stop;
 		this.#usage.addStep(this.#clocks[0], this.cause, result);
 		const obstacle = findObstacle(result, effects);
 		if (obstacle !== undefined && obstacle !== this.#loggedObstacle && this.#hasLatestProtocol) {

@@ -4,10 +4,7 @@
  */
 import type { SandboxScript } from "../../core/node-api.ts";
 import type { Program, ProgramModule } from "../../shared/program/program.ts";
-import { firstSandboxVersion, type SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
-import { firstGuestCode } from "./first-guest-code.ts";
-import { firstPythonGuestCode } from "./first-python-guest-code.ts";
 import { guestCode } from "./guest-code.ts";
 import { pythonGuestCode } from "./python-guest-code.ts";
 
@@ -29,23 +26,17 @@ function wrapModule({ path, code, imports, isAsync }: ProgramModule): SandboxScr
 	};
 }
 
-export const guestCodeOf = (version: SandboxVersion): typeof guestCode => (version < 3 ? firstGuestCode : guestCode);
-
 function javaScriptScripts(program: Program): readonly SandboxScript[] {
 	const needsNode = program.modules.some(({ code }) => nodeFeaturePattern.test(code));
-	const runtime = guestCodeOf(program.sandboxVersion ?? firstSandboxVersion);
 	return [
-		{ name: "<quorate>", code: needsNode ? runtime.withNode : runtime.basic },
+		{ name: "<quorate>", code: needsNode ? guestCode.withNode : guestCode.basic },
 		...program.modules.map(wrapModule),
 		{ name: "<quorate>", code: "delete globalThis.quorateHost;" },
 	];
 }
 
-export const pythonGuestCodeOf = (version: SandboxVersion): typeof pythonGuestCode =>
-	version < 4 ? firstPythonGuestCode : pythonGuestCode;
-
-function pythonScripts({ modules, sandboxVersion = firstSandboxVersion }: Program): readonly SandboxScript[] {
-	return [...pythonGuestCodeOf(sandboxVersion), ...modules.map(({ path, code }) => ({ name: path, code }))];
+function pythonScripts({ modules }: Program): readonly SandboxScript[] {
+	return [...pythonGuestCode, ...modules.map(({ path, code }) => ({ name: path, code }))];
 }
 
 const scriptsByProgram = new WeakMap<Program, readonly SandboxScript[]>();

@@ -39,7 +39,7 @@ function withLabKeys(value: PlainValue): PlainValue {
  * @throws QuorateError `lab-invalid` if the attached files are damaged
  */
 export function readLabSource(labText: string, fileName: string): FileSource & Omit<DetachedLab, "text"> {
-	const { text, files, sandboxVersion } = detachFiles(labText);
+	const { text, files } = detachFiles(labText);
 	const source = readSource(text, fileName, repairLabText);
-	return { ...source, data: withLabKeys(source.data), files, sandboxVersion };
+	return { ...source, data: withLabKeys(source.data), files };
 }

@@ -1,17 +1,12 @@
 /** Compiles the programs that a lab's nodes run, and reports their problems at the lab's references to them. Pure. */
 import type { NodePlan } from "../plan/plan.ts";
-import type { DetachedLab, SourceFiles } from "../program/attached-files.ts";
+import type { SourceFiles } from "../program/attached-files.ts";
 import { bundleProgram, findExceededLimit, formatProgramProblem } from "../program/bundle.ts";
 import { assignMeasures } from "../program/measures.ts";
 import { type Program, type ProgramConfig, programService } from "../program/program.ts";
 import { findIn } from "../program/resolve-import.ts";
-import {
-	firstSandboxVersion,
-	moduleSandboxVersion,
-	pythonSandboxVersion,
-	type SandboxVersion,
-} from "../program/sandbox-version.ts";
-import { isPythonPath, programLimits } from "../program/source-path.ts";
+import { sandboxVersionOf } from "../program/sandbox-version.ts";
+import { programLimits } from "../program/source-path.ts";
 import type { ProblemCause } from "./problem-cause.ts";
 import type { Path } from "./problems.ts";
 import { parseProgramReference, unusableProgram } from "./program-references.ts";
@@ -23,15 +18,13 @@ const codeCharsMax = 16 * programLimits.chars;
 export class LabPrograms {
 	readonly #source: FileSource;
 	readonly #files: SourceFiles;
-	readonly #sandboxVersion: SandboxVersion;
 	/** Undefined for a program with problems. */
 	readonly #programs = new Map<string, Program | undefined>();
 	#codeChars = 0;
 
-	constructor(source: FileSource, { files, sandboxVersion }: Omit<DetachedLab, "text">) {
+	constructor(source: FileSource, files: SourceFiles) {
 		this.#source = source;
 		this.#files = files;
-		this.#sandboxVersion = sandboxVersion;
 	}
 
 	/**
@@ -59,7 +52,7 @@ export class LabPrograms {
 		const configs = nodes
 			.flatMap(({ services }) => services.filter(({ service }) => service === programService))
 			.map(({ config }) => config as unknown as ProgramConfig);
-		return this.#sandboxVersion < 3 ? programs : assignMeasures(programs, { files: this.#files, configs, taken });
+		return assignMeasures(programs, { files: this.#files, configs, taken });
 	}
 
 	#compile(entry: string, path: Path): Program | undefined {
@@ -84,9 +77,6 @@ export class LabPrograms {
 		this.#codeChars += (program?.modules ?? []).reduce((sum, { code }) => sum + code.length, 0);
 		if (this.#codeChars > codeCharsMax)
 			this.#source.report(path, "the lab has too many programs that import the same large files");
-		const isTooEarly = isPythonPath(entry) && this.#sandboxVersion < pythonSandboxVersion;
-		const sandboxVersion = isTooEarly ? pythonSandboxVersion : this.#sandboxVersion;
-		const impliedVersion = program?.wasm === undefined ? firstSandboxVersion : moduleSandboxVersion;
-		return program === undefined || sandboxVersion <= impliedVersion ? program : { ...program, sandboxVersion };
+		return program && { ...program, sandboxVersion: sandboxVersionOf(entry) };
 	}
 }

@@ -22,7 +22,7 @@ test("any lab text and sources come back unchanged, even sources that look like 
 	const property = fc.property(
 		textOf(),
 		sources,
-		(text, files) => void expect(detachFiles(attachFiles(text, files))).toEqual({ text, files, sandboxVersion: 3 }),
+		(text, files) => void expect(detachFiles(attachFiles(text, files))).toEqual({ text, files }),
 	);
 	await fc.assert(property, { seed: 1, numRuns: 200 });
 });
@@ -34,9 +34,9 @@ test("attaching a file replaces its earlier version and keeps the others", () =>
 	);
 });
 
-test("a text that names no version of the sandbox has the first, even after its code is replaced", () => {
+test("a text that names no version of the sandbox stays so when its code is replaced", () => {
 	const withCode = (code: string): string => `${lab}\n--- # program files\n{"a.js":"${code}"}\n`;
-	expect(detachFiles(withCode("starter"))).toMatchObject({ text: lab, sandboxVersion: 1 });
+	expect(detachFiles(withCode("starter"))).toMatchObject({ text: lab });
 	expect(attachFiles(withCode("starter"), filesOf({ "a.js": "edited" }))).toBe(withCode("edited"));
 });
 

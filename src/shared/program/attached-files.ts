@@ -1,25 +1,18 @@
 /**
  * A lab's text carries the source files of its programs, so that sessions, batches, lessons and assignments need
  * nothing but that text. The files follow as a second YAML document, which leaves every position in the lab itself
- * unchanged. A comment before them names the version of the sandbox, which releases with only one version ignore. Pure.
+ * unchanged. A comment before them names the version of the sandbox for which they were written. Only a later
+ * version has an effect: the lab is refused. Pure.
  */
 
 import { QuorateError } from "../errors.ts";
 import { describeNewerFormat, updateAdvice } from "../newer-format.ts";
-import {
-	firstSandboxVersion,
-	latestSandboxVersion,
-	type SandboxVersion,
-	sandboxVersionLimit,
-	sandboxVersions,
-	scriptSandboxVersion,
-} from "./sandbox-version.ts";
+import { latestSandboxVersion, sandboxVersionLimit, sandboxVersionOf } from "./sandbox-version.ts";
 import {
 	attachmentLimits,
 	isAttachmentPath,
 	isLabFilePath,
 	isPackedPath,
-	isPythonPath,
 	isWasmPath,
 	programLimits,
 } from "./source-path.ts";
@@ -50,14 +43,11 @@ export function countChars(files: SourceFiles): { readonly chars: number; readon
 }
 
 const separator = "\n--- # program files\n";
-
-const versionComment = (version: SandboxVersion): string =>
-	version === firstSandboxVersion ? "" : `\n# sandbox version ${version}`;
+const versionPattern = /\n# sandbox version (\d{1,9})$/;
 
 export interface DetachedLab {
 	readonly text: string;
 	readonly files: SourceFiles;
-	readonly sandboxVersion: SandboxVersion;
 }
 
 const isValidFile = ([path, text]: readonly [string, unknown]): boolean =>
@@ -80,9 +70,10 @@ function parseFiles(json: string): SourceFiles {
 /** @throws QuorateError `lab-invalid` */
 export function detachFiles(text: string): DetachedLab {
 	const index = text.lastIndexOf(separator);
-	if (index < 0) return { text, files: new Map(), sandboxVersion: scriptSandboxVersion };
+	if (index < 0) return { text, files: new Map() };
 	if (text.length > attachedLabCharsMax) throw tooLargeError(attachedLabCharsMax);
-	const declared = Number(/\n# sandbox version (\d{1,9})$/.exec(text.slice(0, index))?.[1] ?? firstSandboxVersion);
+	const [comment = "", version = 0] = versionPattern.exec(text.slice(0, index)) ?? [];
+	const declared = Number(version);
 	if (declared > latestSandboxVersion)
 		throw new QuorateError("lab-invalid", `This lab ${describeNewerFormat(declared, sandboxVersionLimit)}`, {
 			advice: updateAdvice,
@@ -90,29 +81,25 @@ export function detachFiles(text: string): DetachedLab {
 	const files = parseFiles(text.slice(index + separator.length));
 	const packedChars = [...files].reduce((sum, [path, { length }]) => sum + (isPackedPath(path) ? length : 0), 0);
 	if (text.length - packedChars > attachedSourceCharsMax) throw tooLargeError(attachedSourceCharsMax);
-	const sandboxVersion =
-		sandboxVersions.findLast((version) => text.endsWith(versionComment(version), index)) ?? firstSandboxVersion;
-	return {
-		text: text.slice(0, index - versionComment(sandboxVersion).length),
-		files,
-		sandboxVersion,
-	};
+	return { text: text.slice(0, index - comment.length), files };
 }
 
 /** The lab alone. Unlike `detachFiles`, it does not read the files. */
 export const withoutFiles = (text: string): string => text.split(separator, 1).join("");
 
-const hasPython = (files: SourceFiles): boolean => [...files.keys()].some(isPythonPath);
+const versionOf = (files: SourceFiles): number => Math.max(0, ...[...files.keys()].map(sandboxVersionOf));
 
 /**
- * Adds files to a lab's text, replacing attached files with the same paths. The sandbox's version stays, except that
- * the first Python file of a current lab gets the latest.
+ * Adds files to a lab's text, replacing attached files with the same paths. The comment stays unless the files need a
+ * later version than those before, because saved work refers to the text by its hash.
  */
 export function attachFiles(labText: string, added: SourceFiles): string {
-	const { text, files, sandboxVersion } = detachFiles(labText);
+	const { text, files } = detachFiles(labText);
 	const entries = [...new Map([...files, ...added])].sort(([a], [b]) => (a < b ? -1 : 1));
 	if (entries.length === 0) return text;
-	const isFirstPython = sandboxVersion === scriptSandboxVersion && hasPython(added) && !hasPython(files);
-	const version = isFirstPython ? latestSandboxVersion : sandboxVersion;
-	return `${text}${versionComment(version)}${separator}${JSON.stringify(Object.fromEntries(entries))}\n`;
+	const head =
+		versionOf(added) > versionOf(files)
+			? `${text}\n# sandbox version ${versionOf(added)}`
+			: labText.slice(0, labText.lastIndexOf(separator));
+	return `${head}${separator}${JSON.stringify(Object.fromEntries(entries))}\n`;
 }

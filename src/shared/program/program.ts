@@ -1,5 +1,4 @@
 /** A user's program as the lab compiler stores it in the plan. Property names are part of the session format. */
-import type { SandboxVersion } from "./sandbox-version.ts";
 
 export interface ProgramModule {
 	/** Relative to the lab's folder, with forward slashes and no leading `./`: `lib/clock.ts`. */
@@ -35,9 +34,9 @@ export interface Program {
 	readonly modules: readonly ProgramModule[];
 	/** Set if the entry is a WebAssembly module. */
 	readonly wasm?: PackedModule;
-	/** Absent for the first version that could run the program. */
-	readonly sandboxVersion?: SandboxVersion;
-	/** The names that it may measure. Absent if there are none, and before sandbox version 3. */
+	/** Of the release that compiled the plan; the first ones recorded none. It does not affect a run. */
+	readonly sandboxVersion?: number;
+	/** The names that it may measure. Absent if there are none. */
 	readonly measures?: readonly string[];
 }
 

@@ -50,7 +50,6 @@ describe.each(Object.keys(portableSystems))("the portable folder for %s", (syste
 				...[
 					"out/main/web.js",
 					"out/main/cli.js",
-					"out/main/quickjs-1.wasm",
 					"out/main/quickjs-2.wasm",
 					"out/main/python-1.wasm",
 					"out/main/python-1.zip",

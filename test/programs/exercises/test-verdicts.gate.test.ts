@@ -15,7 +15,6 @@ import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { labSearchSpec, testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
-import { scriptSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
 import type { SearchSpec } from "../../../src/shared/search/search-spec.ts";
 import { exerciseLab, mistakeOf, solutionOf } from "./exercise-cases.ts";
 
@@ -107,7 +106,7 @@ test("a computer without memory for a sandbox gives no verdict", async () => {
 		throw new RangeError("could not allocate memory");
 	};
 	const open = vi
-		.spyOn(sandboxEngine(scriptSandboxVersion), "open")
+		.spyOn(sandboxEngine(), "open")
 		.mockReturnValue({ call: fail, peek: fail, close() {} });
 	onTestFinished(() => open.mockRestore());
 	// Marking leaves a program to the teacher after this code.

@@ -1,7 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { quickJsFileName } from "../../../src/main/sandbox/install.ts";
-import { latestSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
 
 const recursions = [
 	`const f = () => [f()]; f();`,
@@ -22,7 +21,7 @@ const script = `
 	import { readFileSync } from "node:fs";
 	import { QuickJsEngine } from ${JSON.stringify(new URL("../../../src/main/sandbox/quickjs-engine.ts", import.meta.url))};
 	import { sandboxLimits } from ${JSON.stringify(new URL("../../../src/main/sandbox/limits.ts", import.meta.url))};
-	const engine = new QuickJsEngine(readFileSync(new URL(${JSON.stringify(new URL(`../../../out/main/${quickJsFileName(latestSandboxVersion)}`, import.meta.url))})), sandboxLimits[${latestSandboxVersion}]);
+	const engine = new QuickJsEngine(readFileSync(new URL(${JSON.stringify(new URL(`../../../out/main/${quickJsFileName}`, import.meta.url))})), sandboxLimits);
 	for (const body of ${JSON.stringify(recursions)}) {
 		const sandbox = engine.open([{ name: "p.js", code: "quorateHost.onCall = () => {" + body + "};" }], { sandboxCount: 1, nowUs: () => 0 });
 		console.log(sandbox.call("").stop.reason);

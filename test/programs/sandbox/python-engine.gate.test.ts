@@ -9,7 +9,6 @@ import { PythonInstance } from "../../../src/main/sandbox/python/python-instance
 import { pythonLimits, pythonMessages } from "../../../src/main/sandbox/python/python-limits.ts";
 import { PythonProcess } from "../../../src/main/sandbox/python/python-process.ts";
 import { scriptsOf } from "../../../src/os/program/scripts.ts";
-import { latestSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
 
 const entry = new URL("../../../src/main/sandbox/module-thread.ts", import.meta.url);
 const createEngine = (options: Partial<PythonEngineOptions> = {}) =>
@@ -20,7 +19,7 @@ const busyLimits = { ...limits, work: { ...limits.work, reserveFuel: 1_000_000 }
 const engine = createEngine({ limits });
 
 const scriptsFor = (code: string) =>
-	scriptsOf({ entry: "a.py", sandboxVersion: latestSandboxVersion, modules: [{ path: "a.py", code, imports: {} }] });
+	scriptsOf({ entry: "a.py", modules: [{ path: "a.py", code, imports: {} }] });
 const startInput = (seed = 1): string => {
 	const info = { entry: "a.py", id: "n1", nodes: ["n1"], addresses: ["n1"], config: {}, seed: [seed, 2, 3, 4], pid: 1 };
 	return JSON.stringify([0, 0, ["start", info], 5_000]);

@@ -42,7 +42,7 @@ export function measurePythonFuel(): { readonly [name: string]: unknown } {
 		readFile: readPythonFile,
 		limits: { ...pythonLimits, stepFuel: 20_000_000 },
 	});
-	const scripts = scriptsOf({ entry: "a.py", sandboxVersion: 4, modules: [{ path: "a.py", code, imports: {} }] });
+	const scripts = scriptsOf({ entry: "a.py", modules: [{ path: "a.py", code, imports: {} }] });
 	const info = { entry: "a.py", id: "n1", nodes: ["n1"], addresses: ["n1"], config: {}, seed: [1, 2, 3, 4], pid: 1 };
 	const measure = (name: string): unknown => {
 		const sandbox = engine.open(scripts, { sandboxCount: 32, nowUs: () => 0 });

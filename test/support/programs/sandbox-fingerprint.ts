@@ -1,7 +1,7 @@
 /**
  * A hash of everything that decides where a program stops: the engine, its limits and the code inside it. A change can
- * move that event by a single unit of fuel, which no fixed run would show. So each version of the sandbox has its hash
- * stored, and that of a released version must never change.
+ * move that event by a single unit of fuel, which no fixed run would show. So the hash is stored with the
+ * sandbox's version, and may change only until that version is released.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -11,22 +11,15 @@ import { sandboxLimits } from "../../../src/main/sandbox/limits.ts";
 import { interpreterHash } from "../../../src/main/sandbox/python/python-engine.ts";
 import * as pythonLimits from "../../../src/main/sandbox/python/python-limits.ts";
 import { limitMessage } from "../../../src/main/sandbox/stop-messages.ts";
-import { guestCodeOf, pythonGuestCodeOf } from "../../../src/os/program/scripts.ts";
-import {
-	moduleSandboxVersion,
-	pythonSandboxVersion,
-	type SandboxVersion,
-	sandboxVersions,
-} from "../../../src/shared/program/sandbox-version.ts";
-import { isPythonReleased, releasedSandboxVersion } from "../runs/fixed-runs.ts";
+import { guestCode } from "../../../src/os/program/guest-code.ts";
+import { pythonGuestCode } from "../../../src/os/program/python-guest-code.ts";
+import { latestSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
+import { isVersionBumped } from "../runs/fixed-runs.ts";
 import { describeModuleHost } from "./module-fingerprint.ts";
 
 const file = new URL("../../fixtures/fixed-sandbox.json", import.meta.url);
 
 const readStored = (): { readonly [version: string]: string } => JSON.parse(readFileSync(file, "utf8"));
-
-/** The Python of version 3 has a hash of its own, because it joined that version after its release. */
-type Version = SandboxVersion | "python";
 
 /**
  * Builds of the interpreter that count like an earlier one, whose fingerprints they therefore keep. List a build only if
@@ -38,39 +31,26 @@ const equivalentInterpreters: { readonly [hash: string]: string } = {
 		"824c348a9eec9841988ebe0e9059cfa3a57bf4aa5cd190fdf0ab416e0e424309",
 };
 
-const describePython = (version: SandboxVersion): string =>
-	JSON.stringify([
-		equivalentInterpreters[interpreterHash] ?? interpreterHash,
-		pythonLimits,
-		pythonGuestCodeOf(version),
-	]);
-
-function fingerprintOf(version: Version): string {
-	if (version === "python") return createHash("sha256").update(describePython(pythonSandboxVersion)).digest("hex");
-	const limits = sandboxLimits[version];
+function computeFingerprint(): string {
 	const messages = (["fuel", "work", "memory", "stack", "output"] as const).map((reason) =>
-		limitMessage(reason, { heapBytes: limits.heapBytes, fuel: limits.callFuel }),
+		limitMessage(reason, { heapBytes: sandboxLimits.heapBytes, fuel: sandboxLimits.callFuel }),
 	);
-	const hash = createHash("sha256").update(instrumentedQuickJs(version));
-	if (version >= moduleSandboxVersion) hash.update(describeModuleHost());
-	if (version > pythonSandboxVersion) hash.update(describePython(version));
-	return hash.update(JSON.stringify([limits, messages, prelude, guestCodeOf(version)])).digest("hex");
+	return createHash("sha256")
+		.update(instrumentedQuickJs())
+		.update(describeModuleHost())
+		.update(JSON.stringify([equivalentInterpreters[interpreterHash] ?? interpreterHash, pythonLimits, pythonGuestCode]))
+		.update(JSON.stringify([sandboxLimits, messages, prelude, guestCode]))
+		.digest("hex");
 }
 
 export const sandboxAdvice =
-	"The sandbox's engine, limits or guest code changed. Make the change only for an unreleased version in src/shared/program/sandbox-version.ts, then: node scripts/keep-fixed-runs.ts";
+	"The sandbox's engine, limits or guest code changed. If its version is released, raise it in src/shared/program/sandbox-version.ts, then: node scripts/keep-fixed-runs.ts";
 
-export function changedSandboxVersions(): readonly Version[] {
-	const stored = readStored();
-	return [...sandboxVersions, "python" as const].filter((version) => stored[version] !== fingerprintOf(version));
-}
+export const hasSandboxChanged = (): boolean => readStored()[latestSandboxVersion] !== computeFingerprint();
 
 /** @returns false, without storing, if a released version has changed */
 export function storeSandbox(): boolean {
-	const changed = changedSandboxVersions();
-	if (changed.some((version) => (version === "python" ? isPythonReleased : version <= releasedSandboxVersion)))
-		return false;
-	const fingerprints = Object.fromEntries(changed.map((version) => [version, fingerprintOf(version)]));
-	writeFileSync(file, `${JSON.stringify({ ...readStored(), ...fingerprints }, null, "\t")}\n`);
+	if (!isVersionBumped("sandbox")) return !hasSandboxChanged();
+	writeFileSync(file, `${JSON.stringify({ [latestSandboxVersion]: computeFingerprint() }, null, "\t")}\n`);
 	return true;
 }

@@ -18,7 +18,7 @@ import {
 } from "../../../src/shared/events/event-record.ts";
 import { eventSchema } from "../../../src/shared/events/event-schema.ts";
 import { type Plan, toStoredPlan } from "../../../src/shared/plan/plan.ts";
-import { firstSandboxVersion, latestSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
+import { latestSandboxVersion } from "../../../src/shared/program/sandbox-version.ts";
 import { eventText } from "../../../src/shared/projection/event-text.ts";
 import { formatTimestamp } from "../../../src/shared/time-text.ts";
 import { eventsMax, fixedPlans } from "./fixed-plans.ts";
@@ -66,16 +66,12 @@ const releasedFile = new URL("../../fixtures/fixed-runs-released.json", import.m
 /** Versions in the latest release. A higher version is unreleased, so its behaviour may still change. */
 const releasedVersions = JSON.parse(readFileSync(releasedFile, "utf8")) as Versions;
 
-export const releasedSandboxVersion = releasedVersions.sandbox ?? firstSandboxVersion;
-/** Python joined sandbox version 3 after that version's release. */
-export const isPythonReleased = "python" in releasedVersions;
-
 export function isVersionBumped(part: string): boolean {
 	return (versions[part] ?? 0) > (releasedVersions[part] ?? 0);
 }
 
 export function recordRelease(): void {
-	writeFileSync(releasedFile, `${JSON.stringify({ ...versions, python: 1 }, null, "\t")}\n`);
+	writeFileSync(releasedFile, `${JSON.stringify(versions, null, "\t")}\n`);
 }
 
 export function formatAdvice({ run, parts, event }: Change): string {

@@ -27,12 +27,12 @@ story:
 	return labPlan("workload", {}, attachFiles(lab, new Map([["server.js", server]])));
 }
 
-export const kafkaPlan = (moreSettings = ""): Plan =>
-	workloadPlan(`workload: kafka, crashClients: 200ms${moreSettings}`, kafkaPrograms["single-node.js"]);
+export const kafkaPlan = (): Plan =>
+	workloadPlan("workload: kafka, crashClients: 200ms", kafkaPrograms["single-node.js"]);
 
 /** The server returns each request unchanged, so every read finds nothing. */
-export const transactionPlan = (moreSettings = ""): Plan =>
+export const transactionPlan = (): Plan =>
 	workloadPlan(
-		`workload: txn-list-append${moreSettings}`,
+		"workload: txn-list-append",
 		'export default (node) => node.on("txn", ({ txn }) => ({ txn }));',
 	);

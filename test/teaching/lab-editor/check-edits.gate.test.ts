@@ -56,11 +56,6 @@ test("a generated sentence follows its condition through unfinished and empty in
 	expect(text).toContain("# a comment");
 });
 
-test("the sentence that an earlier release gave a new check follows too", () => {
-	const text = edit(labWith("dropped == 0", "Every message is delivered."), typed("expression", "crashes == 0"));
-	expect(sentenceOf(text)).toBe("No node crashes.");
-});
-
 test("a sentence that the author has edited stays", () => {
 	const text = edit(lab, typed("shows", "Pings are quick."), typed("expression", "crashes == 0"));
 	expect(sentenceOf(text)).toBe("Pings are quick.");

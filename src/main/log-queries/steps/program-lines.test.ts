@@ -5,7 +5,6 @@ import { compileLabText } from "../../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { attachFiles } from "../../../shared/program/attached-files.ts";
-import type { SandboxVersion } from "../../../shared/program/sandbox-version.ts";
 import { RequestScheduler } from "../request-scheduler.ts";
 import type { ScanContext } from "../sliced-scan.ts";
 import type { TraceLimits } from "./traced-branch.ts";
@@ -16,10 +15,9 @@ afterEach(() => run.close());
 interface RunOptions {
 	readonly limits?: TraceLimits;
 	readonly nodeCount?: number;
-	readonly sandboxVersion?: SandboxVersion;
 }
 
-function start(path: string, source: string, { limits, nodeCount = 2, sandboxVersion }: RunOptions = {}): void {
+function start(path: string, source: string, { limits, nodeCount = 2 }: RunOptions = {}): void {
 	const lab = `id: lines
 title: Lines
 shows: Lines.
@@ -30,8 +28,7 @@ links:
   - { between: [n*, n*], latency: 10ms }
 `;
 	const plan = compileLabText(serviceTables, attachFiles(lab, new Map([[path, source]])), {});
-	const programs = (plan.programs ?? []).map((program) => ({ ...program, ...(sandboxVersion && { sandboxVersion }) }));
-	run = new TracedRun({ ...plan, programs }, limits === undefined ? {} : { limits });
+	run = new TracedRun(plan, limits === undefined ? {} : { limits });
 }
 
 const stepsOf = (node: number): readonly StepPlace[] => run.index.stepsOf(node).map(placeOf);
@@ -138,8 +135,8 @@ describe.each(Object.entries(counters))("%s", (path, source) => {
 		expect(await run.lines.unusedIn(run.context, path)).toEqual({ lines: [10], hasRun: true, problem: null });
 	});
 
-	test("an earlier sandbox has the same lines, and so has a program whose copy was closed for others", async () => {
-		start(path, source, { nodeCount: 9, sandboxVersion: path.endsWith(".py") ? 3 : 1 });
+	test("a program whose copy was closed for others has the same lines", async () => {
+		start(path, source, { nodeCount: 9 });
 		const [, request] = stepsOf(1);
 		expect(await wayOf(request)).toBe("6, 7, await 7");
 		for (let node = 2; node < 9; node++) await linesOf(stepsOf(node)[0]);

@@ -55,7 +55,7 @@ export class Tapes implements StateRecorder {
 			module: engines.module,
 			process: engines.process,
 			python: () => this.#recordingEngine(engines.python()),
-			javascript: (version) => this.#recordingEngine(engines.javascript(version)),
+			javascript: () => this.#recordingEngine(engines.javascript()),
 		};
 	}
 

@@ -7,7 +7,6 @@ import type { PlainValue } from "../../../shared/codec.ts";
 import { decodeRecord, kindId } from "../../../shared/events/event-record.ts";
 import type { Clause } from "../../../shared/failure-text/followed-lines.ts";
 import { describeRestart, type Restart, restartsMax } from "../../../shared/failure-text/restart-text.ts";
-import { latestSandboxVersion } from "../../../shared/program/sandbox-version.ts";
 import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import { canProbe, type FailedRun, type Probe, runProbed } from "./probed-run.ts";
 
@@ -31,7 +30,7 @@ function recordingReads(sandbox: OpenSandbox, startsByNode: Map<string, Start[]>
 			if (key !== undefined)
 				start.reads.set(key, typeof event[2] === "string" ? (tryParseJson(event[2]) as PlainValue) : undefined);
 			const result = sandbox.call(input);
-			for (const effect of result.output.map((json) => parseEffect(json, latestSandboxVersion))) {
+			for (const effect of result.output.map(parseEffect)) {
 				if (effect[0] === "mode") start.hasApi = effect[1] === "api";
 				if (effect[0] === "get" && !touchedKeys.has(effect[2])) keysById.set(effect[1], effect[2]);
 				if (effect[0] === "get" || effect[0] === "put" || effect[0] === "remove") touchedKeys.add(effect[2]);

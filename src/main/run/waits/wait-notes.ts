@@ -37,7 +37,7 @@ const waitsEffect = z.tuple([
 export type NodeWaits = z.output<typeof waitsEffect>[1] & { readonly node: string; readonly program: Program };
 type Task = NodeWaits["tasks"][number];
 
-/** Null if the runtime does not know the event: untraced JavaScript, and Python before sandbox version 4. */
+/** Null if the runtime does not know the event, as in untraced JavaScript. */
 export function peekWaits(sandbox: Sandbox, info: StartInfo, programs: readonly Program[]): NodeWaits | null {
 	const [json = ""] = sandbox.peek(JSON.stringify([0, 0, ["waits"]])).output;
 	const effect = waitsEffect.safeParse(tryParseJson(json));

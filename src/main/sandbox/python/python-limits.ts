@@ -5,7 +5,7 @@
 import { sandboxLimits } from "../limits.ts";
 
 const mebibyte = 1_048_576;
-const { work, labHeapBytes, frameBytes, outputBytes, outputCount } = sandboxLimits[3];
+const { work, labHeapBytes, frameBytes, outputBytes, outputCount } = sandboxLimits;
 
 export const pythonLimits = {
 	stepFuel: 50_000_000,

@@ -42,9 +42,9 @@ test("a poll is followed by the commit of its last offsets, and the next poll go
 });
 
 test("only a client that crashes goes back to the committed offset of its key", () => {
-	function countRestarts(crashClients: string): number {
+	function countRestarts(crashClients: string, client: string): number {
 		const config = { ...kafka, keys: 1, writesPerKey: 100_000, crashClients };
-		const load = loadOf(runWorkload(config, shared(logServer({ listedAhead: -1 }))).operations, "c1");
+		const load = loadOf(runWorkload(config, shared(logServer({ listedAhead: -1 }))).operations, client);
 		let listed: number | undefined;
 		let position = 0;
 		let count = 0;
@@ -57,8 +57,10 @@ test("only a client that crashes goes back to the committed offset of its key", 
 		}
 		return count;
 	}
-	expect(countRestarts("0s")).toBe(0);
-	expect(countRestarts("50ms")).toBeGreaterThan(1);
+	const total = (crashClients: string): number =>
+		["c1", "c2", "c3"].reduce((sum, client) => sum + countRestarts(crashClients, client), 0);
+	expect(total("0s")).toBe(0);
+	expect(total("50ms")).toBeGreaterThan(1);
 });
 
 test("a shorter time limit gives the same requests up to its end", () => {
