@@ -5,7 +5,7 @@
 
 import { QuorateError } from "../errors.ts";
 import { detectUnicodeEncoding, type ExpectedFile, recogniseDatabase, refuseOtherKind } from "./file-kind.ts";
-import { decodeSource, findDeclaredEncoding } from "./python-encoding.ts";
+import { decoderFor, findDeclaredEncoding } from "./python-encoding.ts";
 
 export const textEncodings = ["utf-8", "utf-16le", "utf-16be", "windows-1252"] as const;
 export type TextEncoding = (typeof textEncodings)[number];
@@ -66,21 +66,22 @@ function decodeWindows1252(bytes: Uint8Array, fileName: string): string {
 
 /** @returns undefined unless a Python file declares an encoding other than UTF-8 */
 function decodeDeclared(bytes: Uint8Array, fileName: string, hasBom: boolean): string | undefined {
-	const declared = findDeclaredEncoding(new TextDecoder("utf-8").decode(bytes), fileName);
-	if (declared === undefined) return undefined;
-	const { name, label } = declared;
-	if (label === "utf-8" && decodeStrictly(bytes, label) !== null) return undefined;
+	const name = findDeclaredEncoding(new TextDecoder("utf-8").decode(bytes), fileName);
+	if (name === undefined) return undefined;
+	const decoder = decoderFor(name);
+	const isUtf8 = decoder.encoding === "utf-8";
+	if (isUtf8 && decodeStrictly(bytes, "utf-8") !== null) return undefined;
 	const refusal = (problem: string): QuorateError =>
 		new QuorateError(
 			"lab-invalid",
 			`${fileName} declares the encoding ${name}, ${problem}. Save it as UTF-8, and declare that`,
 		);
-	if (label === undefined) throw refusal("which Quorate does not know");
-	if (hasBom && label !== "utf-8") throw refusal("but it begins with the byte-order mark of UTF-8");
-	const text = decodeSource(bytes, fileName);
-	if (!text.includes("\ufffd")) return text;
-	const line = text.slice(0, text.indexOf("\ufffd")).split(/\r\n?|\n/).length;
-	throw refusal(`in which Quorate cannot read line ${line}`);
+	if (hasBom && !isUtf8) throw refusal("but it begins with the byte-order mark of UTF-8");
+	const text = decoder.decode(bytes);
+	// An encoding such as UTF-16 garbles its own declaration.
+	const invalidAt = findDeclaredEncoding(text, fileName) === name ? text.indexOf("\ufffd") : 0;
+	if (invalidAt < 0) return text;
+	throw refusal(`in which Quorate cannot read line ${text.slice(0, invalidAt).split(/\r\n?|\n/).length}`);
 }
 
 export interface DecodedText {

@@ -2,7 +2,7 @@
 
 import { type LabDocument, labCharsMax } from "../../../contract/editor-calls.ts";
 import { nullOnError, QuorateError } from "../../../shared/errors.ts";
-import { encodeSource } from "../../../shared/text/python-encoding.ts";
+import { encodeSingleBytes, encodeSource } from "../../../shared/text/python-encoding.ts";
 import { type DecodedText, decodeTextFile, type TextEncoding } from "../../../shared/text/text-decoding.ts";
 
 /** @throws QuorateError `lab-invalid` if the text is too long to edit */
@@ -19,19 +19,11 @@ export function decodeLab(bytes: Uint8Array, fileName: string): DecodedText {
 	return decoded;
 }
 
-/** The characters of the bytes 0 to 255. See `decodeWindows1252` for the reason to stream. */
-const windows1252 = new TextDecoder("windows-1252").decode(
-	Uint8Array.from({ length: 256 }, (_, byte) => byte),
-	{ stream: true },
-);
-const windows1252Bytes = new Map([...windows1252].map((character, byte) => [character.charCodeAt(0), byte]));
-
-const encoders: { readonly [Encoding in TextEncoding]: (text: string) => Uint8Array } = {
+const encoders: { readonly [Encoding in TextEncoding]: (text: string) => Uint8Array | string } = {
 	"utf-8": (text) => Buffer.from(text, "utf8"),
 	"utf-16le": (text) => Buffer.from(text, "utf16le"),
 	"utf-16be": (text) => Buffer.from(text, "utf16le").swap16(),
-	"windows-1252": (text) =>
-		new Uint8Array(text.length).map((_, index) => windows1252Bytes.get(text.charCodeAt(index)) ?? 0),
+	"windows-1252": (text) => encodeSingleBytes(text, "windows-1252"),
 };
 
 function readsBackAs(bytes: Uint8Array, text: string, fileName: string): DecodedText | null {
@@ -54,6 +46,7 @@ export function encodeLab(
 	];
 	for (const attempt of attempts) {
 		const bytes = attempt();
+		if (typeof bytes === "string") continue;
 		const decoded = readsBackAs(bytes, text, fileName);
 		if (decoded !== null) return { ...decoded, bytes };
 	}
