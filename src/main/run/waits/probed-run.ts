@@ -43,9 +43,9 @@ function wrappedEngines({ wrap, isTraced = false }: Probe): SandboxEngines {
 		module,
 		process,
 		python: (...args) => wrapping(python(...args)),
-		javascript: (version) =>
+		javascript: () =>
 			wrapping({
-				open: (scripts, options) => javascript(version).open(isTraced ? traceScripts(scripts) : scripts, options),
+				open: (scripts, options) => javascript().open(isTraced ? traceScripts(scripts) : scripts, options),
 			}),
 	};
 }
