@@ -1,4 +1,5 @@
 /** Ranks a short list of items, such as lessons, labs or the editor's palette, for a few typed words. Pure. */
+import MiniSearch, { type SearchOptions } from "minisearch";
 import { closestMatch } from "./nearest.ts";
 
 export interface Searchable {
@@ -18,88 +19,72 @@ export interface SearchHit<Item> {
 	readonly reason: { readonly field: "keywords" | "mentions"; readonly text: string } | undefined;
 }
 
-type Field = Exclude<keyof Searchable, "isPreferred">;
-type Extent = "whole" | "prefix";
-interface Match {
-	readonly rank: number;
-	readonly field: Field;
-	readonly text: string;
-}
-
-/** Best first. Whole words precede prefixes, so that "cap" finds the CAP theorem before "capacity". */
-const ranking: readonly (readonly [Field, Extent])[] = [
-	["title", "whole"],
-	["keywords", "whole"],
-	["title", "prefix"],
-	["keywords", "prefix"],
-	["summary", "whole"],
-	["mentions", "whole"],
-	["summary", "prefix"],
-	["mentions", "prefix"],
-];
+const boost = { title: 64, keywords: 16, summary: 4, mentions: 1 };
+/** The length of a text does not count. */
+const bm25 = { k: 1.2, b: 0, d: 0.5 };
 
 const wordPattern = /[\p{L}\p{N}]+/gu;
 
 /** Lower case, with British and American endings and plurals made equal. */
-function wordsOf(text: string): readonly string[] {
+function wordsOf(text: string): string[] {
 	const british = text.toLowerCase().replace(/iz(?=[aei])/g, "is");
 	return british.replace(/s(?<=\w\w[^s\W]s)\b/g, "").match(wordPattern) ?? [];
 }
 
-/** Whether consecutive words of the text spell the query. Spaces do not count, so "splitbrain" finds "split brain". */
-function contains(text: string, query: string, extent: Extent): boolean {
-	const words = wordsOf(text);
-	const joined = words.join("");
-	if (!joined.includes(query)) return false;
-	const boundaries = [0];
-	for (const word of words) boundaries.push((boundaries.at(-1) ?? 0) + word.length);
-	return boundaries.some(
-		(start) => joined.startsWith(query, start) && (extent === "prefix" || boundaries.includes(start + query.length)),
-	);
+const joinWords = (text: string): string => wordsOf(text).join("");
+
+/**
+ * A word counts only in its most important field. The title and each keyword are also joined into one term, so that
+ * "splitbrain" finds "split brain". An abbreviation that the item mentions counts like the phrase that it stands for.
+ */
+function toDocument({ title, summary, keywords = [], mentions = [] }: Searchable, id: number): object {
+	const mentioned = wordsOf(mentions.join(" "));
+	const withInitials = (phrase: string): readonly string[] => {
+		const words = wordsOf(phrase);
+		const initials = words.map(([initial]) => initial).join("");
+		return words.length > 1 && mentioned.includes(initials) ? [...words, initials] : words;
+	};
+	const seen = new Set<string>();
+	const onlyNew = (words: readonly string[]): string => words.filter((word) => !seen.has(word) && seen.add(word)).join(" ");
+	return {
+		id,
+		title: onlyNew(withInitials(title)),
+		keywords: onlyNew(keywords.flatMap(withInitials)),
+		summary: onlyNew(wordsOf(summary)),
+		mentions: onlyNew(mentioned),
+		joined: onlyNew([title, ...keywords].map(joinWords)),
+	};
 }
 
-const initialsOf = (text: string): string =>
-	wordsOf(text)
-		.map((word) => word[0])
-		.join("");
+const indexes = new WeakMap<readonly Searchable[], MiniSearch>();
 
-/** These precede `ranking`. */
-const exactRanks = { preferredTitle: -3, preferredKeyword: -2, title: -1 };
-
-function findExactMatch({ title, keywords, isPreferred }: Searchable, query: string): Match | undefined {
-	const isQuery = (text: string): boolean => wordsOf(text).join("") === query;
-	if (isQuery(title))
-		return { rank: isPreferred ? exactRanks.preferredTitle : exactRanks.title, field: "title", text: title };
-	const text = isPreferred && keywords?.find(isQuery);
-	return text === undefined ? undefined : { rank: exactRanks.preferredKeyword, field: "keywords", text };
+function indexOf(items: readonly Searchable[]): MiniSearch {
+	const index = indexes.get(items) ?? new MiniSearch({ fields: [...Object.keys(boost), "joined"] });
+	if (!indexes.has(items)) index.addAll(items.map(toDocument));
+	indexes.set(items, index);
+	return index;
 }
 
-function findMatch(item: Searchable, query: string): Match | undefined {
-	const exact = findExactMatch(item, query);
-	if (exact !== undefined) return exact;
-	const isMentioned = (): boolean => item.mentions?.some((text) => contains(text, query, "whole")) === true;
-	for (const [rank, [field, extent]] of ranking.entries()) {
-		const phrases = [item[field] ?? []].flat();
-		const text = phrases.find((phrase) => contains(phrase, query, extent));
-		if (text !== undefined) return { rank, field, text };
-		// An abbreviation that the item uses ranks like the phrase that it stands for.
-		const longForm = extent === "whole" ? phrases.find((phrase) => initialsOf(phrase) === query) : undefined;
-		if (longForm !== undefined && query.length > 1 && isMentioned())
-			return { rank, field: "keywords", text: `${longForm} (${query.toUpperCase()})` };
-	}
-	return undefined;
+/** Precedes the score: 3 for a preferred item's title, 2 for its keyword, and 1 for another item's title. */
+function exactness({ title, keywords = [], isPreferred }: Searchable, phrase: string): number {
+	const isQuery = (text: string): boolean => joinWords(text) === phrase;
+	if (isQuery(title)) return isPreferred ? 3 : 1;
+	return isPreferred && keywords.some(isQuery) ? 2 : 0;
 }
 
-/** Words that match separately rank after all phrases, by their worst match. */
-function findScatteredMatch(item: Searchable, words: readonly string[]): Match | undefined {
-	const matches = words.flatMap((word) => findMatch(item, word) ?? []).sort((a, b) => b.rank - a.rank);
-	const [worst] = matches;
-	if (worst === undefined || matches.length < words.length) return undefined;
-	const hidden = matches.find(({ field }) => field === "keywords" || field === "mentions");
-	return { ...(hidden ?? worst), rank: worst.rank + ranking.length - exactRanks.preferredTitle };
+/** The keyword or mention with most of the words that the title and the summary lack. */
+function findReason(item: Searchable, words: readonly string[]): SearchHit<Searchable>["reason"] {
+	const wordsIn = (text: string): readonly string[] => {
+		const terms = wordsOf(text);
+		return words.filter((word) => joinWords(text) === word || terms.some((term) => term.startsWith(word)));
+	};
+	const shown = [item.title, item.summary].flatMap(wordsIn);
+	if (words.every((word) => shown.includes(word))) return undefined;
+	return (["keywords", "mentions"] as const)
+		.flatMap((field) => (item[field] ?? []).map((text) => ({ field, text })))
+		.filter(({ text }) => wordsIn(text).some((word) => !shown.includes(word)))
+		.sort((a, b) => wordsIn(b.text).length - wordsIn(a.text).length)[0];
 }
-
-const isWhole = ({ rank }: Match): boolean => ranking[rank]?.[1] !== "prefix";
 
 /**
  * The items that have every word of the query, the best first; equal ones keep their order. An abbreviation in capitals
@@ -111,17 +96,21 @@ export function searchItems<Item extends Searchable>(
 ): readonly SearchHit<Item>[] {
 	const words = wordsOf(query);
 	if (words.length === 0) return [];
-	const matches = items.flatMap((item) => {
-		const match = findMatch(item, words.join("")) ?? (words.length > 1 ? findScatteredMatch(item, words) : undefined);
-		return match === undefined ? [] : [{ ...match, item }];
-	});
-	const isAbbreviation = /^[\p{Lu}\p{N}]{2,}$/u.test(query.trim()) && matches.some(isWhole);
-	return (isAbbreviation ? matches.filter(isWhole) : matches)
-		.sort((a, b) => a.rank - b.rank)
-		.map(({ item, field, text }) => ({
-			item,
-			reason: field === "title" || field === "summary" ? undefined : { field, text },
-		}));
+	const phrase = words.join("");
+	const search = (text: string, options: SearchOptions): readonly Item[] =>
+		indexOf(items)
+			.search(text, { fields: Object.keys(boost), combineWith: "AND", boost, bm25, ...options })
+			.sort((a, b) => b.score - a.score || a.id - b.id)
+			.map(({ id }) => items[id] as Item);
+	const isAbbreviation = /^[\p{Lu}\p{N}]{2,}$/u.test(query.trim()) && search(phrase, {}).length > 0;
+	const found = new Set([
+		...search(phrase, { fields: ["title", "keywords", "joined"], boost: { ...boost, joined: boost.keywords } }),
+		...search(words.join(" "), { prefix: !isAbbreviation }),
+		...search(phrase, {}),
+	]);
+	return [...found]
+		.sort((a, b) => exactness(b, phrase) - exactness(a, phrase))
+		.map((item) => ({ item, reason: findReason(item, words) }));
 }
 
 /** Corrects the words that match no item, to words of titles and keywords. Undefined unless the result finds an item. */
