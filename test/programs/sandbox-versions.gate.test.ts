@@ -26,12 +26,15 @@ test("a large set of integers passes, also in an assignment that was made with t
 	expect(verdictOf(earlierLab).status).toBe("passed");
 });
 
-test.each(["", "\n# sandbox version 2", "\n# sandbox version 4"])("the comment %j stays, and has no effect", (comment) => {
-	const body = 'node.every(100, () => node.measure("ticks", 1));';
-	const text = withBody(earlierLab.replace(lab, lab + comment), body);
-	expect(withoutFiles(text)).toBe(lab + comment);
-	expect(labPlan("test", {}, text)).toEqual(labPlan("test", {}, withBody(lab, body)));
-});
+test.each(["", "\n# sandbox version 2", "\n# sandbox version 4"])(
+	"the comment %j stays, and has no effect",
+	(comment) => {
+		const body = 'node.every(100, () => node.measure("ticks", 1));';
+		const text = withBody(earlierLab.replace(lab, lab + comment), body);
+		expect(withoutFiles(text)).toBe(lab + comment);
+		expect(labPlan("test", {}, text)).toEqual(labPlan("test", {}, withBody(lab, body)));
+	},
+);
 
 test("only a lab with Python names the fourth sandbox, and an earlier lab with Python keeps its text", () => {
 	const program = new Map([["main.py", "# new"]]);

@@ -3,11 +3,7 @@
 import { stringify } from "yaml";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { prepareSearch, type SearchSetup } from "../../engine/search/search-setup.ts";
-import {
-	clientService,
-	keyPoolWorkloads,
-	type WorkloadName,
-} from "../../os/maelstrom/config.ts";
+import { clientService, keyPoolWorkloads, type WorkloadName } from "../../os/maelstrom/config.ts";
 import { workloadInvariants } from "../../os/maelstrom/invariants.ts";
 import { finalPatienceUs } from "../../os/maelstrom/kafka/driver.ts";
 import type { TopologyName } from "../../os/maelstrom/topology.ts";

@@ -215,7 +215,12 @@ function withoutGeneratorVersion(given: PlainValue): PlainValue {
 
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
 export function readClientConfig(given: PlainValue, lab?: LabContext): ClientConfig {
-	const { config, refuse, remarkUnless } = readSettings(clientService, clientSettings, withoutGeneratorVersion(given), lab);
+	const { config, refuse, remarkUnless } = readSettings(
+		clientService,
+		clientSettings,
+		withoutGeneratorVersion(given),
+		lab,
+	);
 	const { workload } = config;
 	const recoveryAtUs = config.startAfterUs + config.timeLimitUs;
 	const finalAtUs = recoveryAtUs + config.recoveryUs;

@@ -45,7 +45,8 @@ function toDocument({ title, summary, keywords = [], mentions = [] }: Searchable
 		return words.length > 1 && mentioned.includes(initials) ? [...words, initials] : words;
 	};
 	const seen = new Set<string>();
-	const onlyNew = (words: readonly string[]): string => words.filter((word) => !seen.has(word) && seen.add(word)).join(" ");
+	const onlyNew = (words: readonly string[]): string =>
+		words.filter((word) => !seen.has(word) && seen.add(word)).join(" ");
 	return {
 		id,
 		title: onlyNew(withInitials(title)),

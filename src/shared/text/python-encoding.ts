@@ -48,7 +48,9 @@ export function encodeSingleBytes(text: string, name: string): Uint8Array | stri
 export function tryEncodeSource(text: string, fileName: string): Uint8Array | string {
 	const name = findDeclaredEncoding(text, fileName) ?? "utf-8";
 	const bytes = decoderFor(name).encoding === "utf-8" ? new TextEncoder().encode(text) : encodeSingleBytes(text, name);
-	return typeof bytes === "string" ? `it declares the encoding ${name}, in which Quorate cannot write “${bytes}”` : bytes;
+	return typeof bytes === "string"
+		? `it declares the encoding ${name}, in which Quorate cannot write “${bytes}”`
+		: bytes;
 }
 
 /** UTF-8, unless a Python file declares another encoding. If that cannot hold the text, the file declares UTF-8 instead. */

@@ -105,9 +105,7 @@ test("a computer without memory for a sandbox gives no verdict", async () => {
 	const fail = (): never => {
 		throw new RangeError("could not allocate memory");
 	};
-	const open = vi
-		.spyOn(sandboxEngine(), "open")
-		.mockReturnValue({ call: fail, peek: fail, close() {} });
+	const open = vi.spyOn(sandboxEngine(), "open").mockReturnValue({ call: fail, peek: fail, close() {} });
 	onTestFinished(() => open.mockRestore());
 	// Marking leaves a program to the teacher after this code.
 	expect(() => testInline(engineContext, correct)).toThrow(

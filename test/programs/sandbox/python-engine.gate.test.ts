@@ -18,8 +18,7 @@ const limits = { ...pythonLimits, stepFuel: 5_000_000 };
 const busyLimits = { ...limits, work: { ...limits.work, reserveFuel: 1_000_000 } };
 const engine = createEngine({ limits });
 
-const scriptsFor = (code: string) =>
-	scriptsOf({ entry: "a.py", modules: [{ path: "a.py", code, imports: {} }] });
+const scriptsFor = (code: string) => scriptsOf({ entry: "a.py", modules: [{ path: "a.py", code, imports: {} }] });
 const startInput = (seed = 1): string => {
 	const info = { entry: "a.py", id: "n1", nodes: ["n1"], addresses: ["n1"], config: {}, seed: [seed, 2, 3, 4], pid: 1 };
 	return JSON.stringify([0, 0, ["start", info], 5_000]);

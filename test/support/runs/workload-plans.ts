@@ -32,7 +32,4 @@ export const kafkaPlan = (): Plan =>
 
 /** The server returns each request unchanged, so every read finds nothing. */
 export const transactionPlan = (): Plan =>
-	workloadPlan(
-		"workload: txn-list-append",
-		'export default (node) => node.on("txn", ({ txn }) => ({ txn }));',
-	);
+	workloadPlan("workload: txn-list-append", 'export default (node) => node.on("txn", ({ txn }) => ({ txn }));');
