@@ -108,7 +108,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	["assignment", "assignment format", 14, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
 	["key", "key format", 14, () => readKey('{"format":"quorate-key","version":99}', "a")],
 	["course", "course format", 6, () => readCourse('{"format":"quorate-course","version":99}', "a")],
-	["hand-in", "hand-in format", 6, openNewerHandIn],
+	["hand-in", "hand-in format", 7, openNewerHandIn],
 	["hand-in's session", "session format", 6, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
 	// The first database held marks format 2.
 	["marks database", "marks format", 9, (folder) => readNewerDatabase(new TeacherStore(folder.file("marks.db")), 98)],

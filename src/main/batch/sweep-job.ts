@@ -20,7 +20,7 @@ const compileAnew = (setup: SweepSetup, combination: number): CompiledCombinatio
 		? compileCombination(serviceTables, setup, setup.layout.grid, combination)
 		: compileMeasured(setup, combination);
 
-export function cachedCombination(setup: SweepSetup, combination: number): CompiledCombination {
+function cachedCombination(setup: SweepSetup, combination: number): CompiledCombination {
 	const key = `${setup.id} ${combination}`;
 	const entry = compiled.get(key) ?? (combination === 0 ? setup.first : compileAnew(setup, combination));
 	compiled.set(key, entry);

@@ -1,3 +1,4 @@
+/** The rules for a balancer that is a server of another balancer. Pure. */
 import type { HealthReport } from "../common/http/contract.ts";
 import type { Backend } from "./backend.ts";
 

@@ -1,5 +1,5 @@
+import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import storedDrafts from "../../../../../../test/fixtures/library/browser-drafts-1.json" with { type: "json" };
 import { listUnsavedWrites, unsavedWriters } from "../../../../state/unsaved-work.ts";
 import { draftBackup } from "./draft-backup.ts";
 import { keepNoteDrafts, NoteDrafts } from "./note-drafts.ts";
@@ -39,8 +39,9 @@ function stubStorage(name: "sessionStorage" | "localStorage"): Map<string, strin
 }
 
 test("the stored drafts of a note and of a file are read whole", () => {
-	stubStorage("localStorage").set("quorate.noteDrafts monday", JSON.stringify(storedDrafts));
-	expect(draftBackup.read("monday")).toEqual(storedDrafts);
+	const stored = readFileSync("test/fixtures/library/browser-drafts-1.json", "utf8");
+	stubStorage("localStorage").set("quorate.noteDrafts monday", stored);
+	expect(draftBackup.read("monday")).toEqual(JSON.parse(stored));
 });
 
 test("a draft survives a reload until it is added or discarded", () => {
