@@ -112,7 +112,7 @@ test.each(lines)("quorate %s shows the text without its control characters", asy
 	expect(printed.replaceAll(ownSequences, "")).not.toMatch(/[^\P{Cc}\n\t]|[\u202a-\u202e\u2066-\u2069]/u);
 });
 
-test("the list has every command, except the two that read no file", async () => {
+test("the list has every command, except the one that reads no file", async () => {
 	const commands = new Set(lines.map((line) => line.split(" ")[0]));
 	expect([...commands.union(new Set(["coupling"]))].filter((name) => name !== "@")).toHaveLength(
 		(await loadCommands([])).length,
