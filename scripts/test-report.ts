@@ -164,7 +164,9 @@ export function formatOverBudget({ files }: Pick<TestReport, "files">): string {
 function listSkipReasons({ skipped }: TestReport): readonly string[] {
 	const notRun = skipped.flatMap((name) => /^.*\[NOT RUN: .*?\]/.exec(name) ?? []);
 	const groups = Map.groupBy(notRun, (name) => name.slice(name.lastIndexOf("[NOT RUN: ")));
-	return [...groups.values()].map((names) => `skipped ${names[0]}${names.length > 1 ? ` and ${names.length - 1} more` : ""}`);
+	return [...groups.values()].map(
+		(names) => `skipped ${names[0]}${names.length > 1 ? ` and ${names.length - 1} more` : ""}`,
+	);
 }
 
 /** The last lines of a run. The total counts only tests, but names the steps that failed. */
