@@ -83,6 +83,7 @@ const lines = [
 	"run broken/lab.yaml",
 	"sweep @-lab/lab.yaml --seeds 2 --until 2s --at 1s~crash~server-1 --threads 1",
 	"search theirs --seeds 3 --threads 1",
+	"measure shell.quorate --machines 1,2 --line echo~@ --seeds 1",
 	"test node.js --workload echo --seeds 1 --threads 1",
 	"exercise broadcast @-exercise",
 	"why @.quorate",
