@@ -35,11 +35,11 @@ export function findDifferingFolds(plan: Plan, { groups }: LabOutline, other: Pl
 	return groups.flatMap(({ isFolded, nodes }) => (isFolded && nodes.some(differs) ? nodes : []));
 }
 
-const mannerKey = ({ size, style, flowView, followsPositions }: TopologyLayout): string =>
-	[size.width, size.height, style.radius, style.fontPx, flowView?.axis, flowView && followsPositions].join();
+const mannerKey = ({ size, style, kind, axis, followsPositions }: TopologyLayout): string =>
+	[size.width, size.height, style.radius, style.fontPx, axis, kind !== "wiring" && followsPositions].join();
 
-function optionsLike({ size, style, flowView, followsPositions }: TopologyLayout): SharedLayoutOptions {
-	const manner = flowView?.axis && { axis: flowView.axis, followsPositions, style };
+function optionsLike({ size, style, axis, followsPositions }: TopologyLayout): SharedLayoutOptions {
+	const manner = axis && { axis, followsPositions, style };
 	return { size, keepsTokens: true, radiusMax: style.radius, manner };
 }
 

@@ -4,11 +4,10 @@
  */
 
 import { required } from "../../shared/errors.ts";
-import type { GaugePlace, LabOutline, NodeGroup } from "../../shared/view/outline.ts";
+import type { GaugePlace, NodeGroup } from "../../shared/view/outline.ts";
 import type { ShelfPlace } from "../../shared/view/shelves.ts";
 import type { Box, Size } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
-import type { RackView } from "./racks/rack-view.ts";
 
 /** The size of a gauge's mark, without its text. */
 export interface GaugeRoom extends Size {
@@ -96,10 +95,8 @@ export interface Lane {
 	readonly routes: readonly NodeRoute[];
 }
 
-export interface FlowView {
-	readonly outline: LabOutline;
-	/** Along which the tiers follow each other. Racks have none. */
-	readonly axis?: "x" | "y";
+/** Every layout has these. In the wiring they are empty. */
+export interface FramesAndLanes {
 	readonly frames: readonly Frame[];
 	/** The shelves that belong to no item or frame. */
 	readonly freeShelves: readonly PlacedShelf[];
@@ -109,8 +106,15 @@ export interface FlowView {
 	readonly innerLinks: ReadonlySet<number>;
 	/** The hairlines that stand for the hidden edges. */
 	readonly idleLanes: readonly Lane[];
-	/** Of a lab that behaves as one computer. Its first frames are then those of the racks, and it has no flows. */
-	readonly racks?: RackView;
 	/** The same object for all nodes of two terminals. Undefined within one terminal, and for a hidden node. */
 	laneOf(from: number, to: number): Lane | undefined;
 }
+
+export const noFramesOrLanes: FramesAndLanes = {
+	frames: [],
+	freeShelves: [],
+	hiddenEdges: new Set(),
+	innerLinks: new Set(),
+	idleLanes: [],
+	laneOf: () => undefined,
+};

@@ -222,7 +222,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			strands.some(({ isOneWay }) => isOneWay),
 			entries.oneWay,
 		),
-		...(layout.flowView === undefined ? detours : []),
+		...(layout.kind === "wiring" ? detours : []),
 		...when(hasCone("past"), ringEntry(isConeNarrowed ? labels.nearestCauses : labels.causes, { cone: "past" })),
 		...when(hasCone("future"), ringEntry(isConeNarrowed ? labels.nearestEffects : labels.effects, { cone: "future" })),
 		...nodeStates
@@ -233,12 +233,12 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			nodes.some(({ loadRatio }) => loadRatio !== null),
 			entries.load,
 		),
-		...when(layout.flowView === undefined && nodes.some(({ queueLength }) => queueLength > 0), entries.queue),
+		...when(layout.kind === "wiring" && nodes.some(({ queueLength }) => queueLength > 0), entries.queue),
 		...when(nodes.some(hasWrongClock), entries.clock),
 	];
 	const ordinary = [
 		...when(hasKind("folded"), { ...entries.expand, text: labels.foldedGroup }),
-		...when(hasKind("summary") && layout.flowView?.racks === undefined, entries.tile, entries.expand),
+		...when(hasKind("summary") && layout.kind !== "racks", entries.tile, entries.expand),
 		...when(hasKind("grid"), entries.collapse),
 		...when(layout.boundary?.enclosures[0]?.letterAt !== undefined, entries.letter),
 		...when(linkStates.has("up"), plainLinkEntry),
@@ -253,6 +253,6 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			entries.marked,
 		),
 	];
-	const key = layout.flowView === undefined ? [] : [...detours, ...flowKey(layout, scene)];
+	const key = layout.kind === "wiring" ? [] : [...detours, ...flowKey(layout, scene)];
 	return { key, notable, ordinary };
 }

@@ -60,8 +60,8 @@ export function lossSpot(
 }
 
 /** The cross on a node that is down explains its lost heartbeats and health checks, so they get none of their own. */
-export const isRoutineLoss = ({ flowView }: TopologyLayout, name: string, reason: FlightInfo["reason"]): boolean =>
-	reason === "nodeDown" && flowView?.outline.routineNames.includes(name) === true;
+export const isRoutineLoss = ({ outline }: TopologyLayout, name: string, reason: FlightInfo["reason"]): boolean =>
+	reason === "nodeDown" && outline?.routineNames.includes(name) === true;
 
 /** Undefined for a message that the flow view leaves out. */
 function styleOf<Flight extends FlightInfo>(
@@ -69,19 +69,19 @@ function styleOf<Flight extends FlightInfo>(
 	placement: MessagePlacement<Flight>,
 ): MessageStyle | undefined {
 	const { layout, positions, busyLanes, isWanted } = placement;
-	const { flowView, vertices } = layout;
+	const { kind, outline, laneOf, vertices } = layout;
 	// Such as health checks. A cross on the tile would look like a fault.
 	if (isSpareTile(vertices[flight.to]?.item)) return undefined;
 	const style = positions.styleOf(flight);
-	if (flowView?.outline.markedNames.includes(positions.nameOf(flight))) return { ...style, isMarked: true };
-	if (flowView === undefined || style.form === "held" || isCopy(flight) || isWanted?.(flight)) return style;
+	if (outline?.markedNames.includes(positions.nameOf(flight))) return { ...style, isMarked: true };
+	if (kind === "wiring" || style.form === "held" || isCopy(flight) || isWanted?.(flight)) return style;
 	// Between racks, the arrows of the latest command stand for the messages. A wall still shows its losses.
-	if (flowView.racks !== undefined) return style.form === "lost" && flight.reason === "partition" ? style : undefined;
-	const isRoutine = flowView.outline.routineNames.includes(positions.nameOf(flight));
+	if (kind === "racks") return style.form === "lost" && flight.reason === "partition" ? style : undefined;
+	const isRoutine = outline.routineNames.includes(positions.nameOf(flight));
 	const [from, to] = [vertices[flight.from]?.item, vertices[flight.to]?.item];
 	if ((from?.kind === "folded" || to?.kind === "folded") && (isRoutine || from === to)) return undefined;
 	if (style.form === "lost") return isRoutineLoss(layout, positions.nameOf(flight), flight.reason) ? undefined : style;
-	const lane = flowView.laneOf(flight.from, flight.to);
+	const lane = laneOf(flight.from, flight.to);
 	if (lane !== undefined && (busyLanes?.has(lane) || isHousekeeping(layout, lane))) return undefined;
 	return isRoutine ? { ...style, isRoutine } : style;
 }
@@ -105,7 +105,7 @@ export function placeMessages<Flight extends FlightInfo>(
 		// The partition that stopped it has ended, and its link is usable again.
 		if (style.form === "lost" && flight.reason === "partition") continue;
 		const path = pathOf(flight.link);
-		const lane = path.length === 0 ? layout.flowView?.laneOf(flight.from, flight.to) : undefined;
+		const lane = path.length === 0 ? layout.laneOf(flight.from, flight.to) : undefined;
 		const atUs = timeOf(flight);
 		const at = lane === undefined ? positions.at(flight, pathOf, atUs) : positions.onLane(flight, lane.points, atUs);
 		if (at !== undefined) onLinks.push({ flight, style, at, path: lane?.points ?? path });

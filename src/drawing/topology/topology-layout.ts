@@ -7,7 +7,7 @@
 import { required } from "../../shared/errors.ts";
 import { type Box, boxAround, inflate, overlapArea, type Size } from "../geometry/boxes.ts";
 import { distance, endOf, type Point, startOf } from "../geometry/points.ts";
-import type { FlowView, Lane } from "./flow-view.ts";
+import { type FramesAndLanes, type Lane, noFramesOrLanes } from "./flow-view.ts";
 import {
 	groupGrid,
 	groupPaddingPx,
@@ -16,6 +16,7 @@ import {
 	stateWidthEm,
 	type TopologyStyle,
 } from "./item-sizes.ts";
+import type { LayoutKind } from "./layout-kind.ts";
 import { type Boundary, describeBoundary } from "./partition/partition-boundary.ts";
 import { groupsOfVertices, type PartitionGroups, partitionKey } from "./partition/partition-groups.ts";
 import {
@@ -64,7 +65,7 @@ export interface PlacedEdge extends Edge {
 	readonly points: readonly Point[];
 }
 
-export interface TopologyLayout {
+interface CommonGeometry extends FramesAndLanes {
 	/** The requested size or, if the plan does not fit, a larger one of the same proportions. */
 	readonly size: Size;
 	readonly style: TopologyStyle;
@@ -83,8 +84,6 @@ export interface TopologyLayout {
 	readonly sharedEdges?: ReadonlySet<number>;
 	/** The lines of the flow view, as last painted. */
 	readonly painted?: { readonly lanes: readonly Lane[]; readonly undrawnEdges: ReadonlySet<number> };
-	/** Undefined in a drawing of the wiring. */
-	readonly flowView?: FlowView;
 	/** Undefined without a partition. */
 	readonly boundary: Boundary | undefined;
 	/** A link's path from its end `a` to `b`; empty if it is hidden or inside a collapsed group. */
@@ -92,11 +91,16 @@ export interface TopologyLayout {
 	linksOf(vertex: number): readonly number[];
 	/** The vertex at a link's end `a`. */
 	startOf(link: number): number | undefined;
+}
+
+export type Geometry = CommonGeometry & LayoutKind;
+
+export type TopologyLayout = Geometry & {
 	/** The same layout with these items moved. Much cheaper than a new layout. */
 	withPinned(pinned: ReadonlyMap<number, Point>): TopologyLayout;
 	/** The same layout with walls around the groups; null gives it without walls. */
 	withPartition(groups: PartitionGroups | null): TopologyLayout;
-}
+};
 
 /** Leaves room for a wall. */
 const marginPx = 15;
@@ -175,8 +179,6 @@ export function layOutTopology(request: LayoutRequest): TopologyLayout {
 
 /** Scrubbing passes the same partitions again and again. */
 const cachedPartitionsMax = 16;
-
-export type Geometry = Omit<TopologyLayout, "withPinned" | "withPartition">;
 
 /** @param place gives the geometry for the positions that the user has chosen */
 export function createLayout(
@@ -343,6 +345,8 @@ function describe(arrangement: Arrangement, { sharesLines }: LayoutRequest): Geo
 	const regions = regionBoxes(items).map((box) => ({ ...box, name: plan.regions[box.region] ?? "" }));
 	const discs = findDiscs(model, items);
 	return {
+		kind: "wiring",
+		...noFramesOrLanes,
 		size: outerSize(arrangement.canvas),
 		style,
 		items,

@@ -156,7 +156,7 @@ function legendSvg(
 	{ top, widthPx }: { readonly top: number; readonly widthPx: number },
 ): { readonly markup: string; readonly bottom: number } {
 	const surface = new SvgSurface(id, fonts.print);
-	const latency = layout.flowView === undefined ? commonLinkLabel(plan) : "";
+	const latency = layout.kind === "wiring" ? commonLinkLabel(plan) : "";
 	const notes = latency === "" ? [] : [{ text: drawingLabels.commonLatency(latency), widthPx: 0, paint: () => {} }];
 	let x = legend.marginPx;
 	let y = top + legend.rowPx / 2;

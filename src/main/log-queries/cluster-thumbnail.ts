@@ -32,11 +32,11 @@ const roundBox = ({ left, top, right, bottom }: Box): Box => ({
 
 function layOutThumbnail(request: ClusterLayoutRequest): ClusterThumbnail {
 	const layout = layOutCluster(request);
-	const { vertices, items, edges, regions, flowView } = layout;
+	const { vertices, items, edges, regions } = layout;
 	// If there are too many nodes, the largest groups lose members.
 	const nodes = vertices
 		.filter((vertex) => vertex !== undefined)
-		.filter(({ item }) => item.kind !== "switch" || flowView === undefined)
+		.filter(({ item }) => item.kind !== "switch" || layout.kind === "wiring")
 		.sort((a, b) => a.item.vertices.length - b.item.vertices.length)
 		.slice(0, thumbnailNodesMax)
 		.map(({ item, radius, ...centre }) => ({
@@ -44,8 +44,8 @@ function layOutThumbnail(request: ClusterLayoutRequest): ClusterThumbnail {
 			role: item.role.slice(0, 64),
 			radius: Math.ceil(radius * (isGroupItem(item) || item.isBead ? symbolScales.member : symbolScales.single)),
 		}));
-	const { hiddenEdges, idleLanes = [], frames = [] } = flowView ?? {};
-	const lines = [...edges.filter((_, edge) => !hiddenEdges?.has(edge)), ...idleLanes];
+	const { hiddenEdges, idleLanes, frames } = layout;
+	const lines = [...edges.filter((_, edge) => !hiddenEdges.has(edge)), ...idleLanes];
 	const groups = [...regions, ...frames.map(({ box }) => box), ...items.filter(isGroupItem).map(({ body }) => body)];
 	const slots = placedShelves(layout).flatMap((shelf) =>
 		Array.from({ length: shelf.isBar ? 1 : shelf.place.slots }, (_, slot) => slotBox(shelf, slot)),

@@ -183,7 +183,7 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 			expect(layoutProblems(withoutHiddenEdges(exported))).toEqual([]);
 			const isOmitted = (vertex: number): boolean =>
 				(exported.vertices[vertex]?.item.kind ?? "summary") === "summary" &&
-				!exported.flowView?.racks?.machines.has(vertex);
+				!exported.racks?.machines.has(vertex);
 			expect([...exported.vertices.keys()].filter(isOmitted)).toEqual([...findUnusedNodes(plan)]);
 		});
 	},

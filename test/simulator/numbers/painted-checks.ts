@@ -41,8 +41,8 @@ function sceneTexts({ plan, names, moment }: Truth): readonly string[] {
 }
 
 /** The sums of the scene's flows on each lane. */
-function laneTotals({ moment }: Truth, { flowView }: TopologyLayout) {
-	return [...Map.groupBy(moment.window.scene.flows ?? [], ({ from, to }) => flowView?.laneOf(from, to)).values()].map(
+function laneTotals({ moment }: Truth, { laneOf }: TopologyLayout) {
+	return [...Map.groupBy(moment.window.scene.flows ?? [], ({ from, to }) => laneOf(from, to)).values()].map(
 		(flows) => ({
 			count: sumOf(flows.map(({ count }) => count)),
 			servedCount: sumOf(flows.map(({ servedCount }) => servedCount)),
@@ -90,7 +90,7 @@ function paintedOracles(layout: TopologyLayout): Oracles {
 			tokens.length + unlistedCount,
 			tokens.filter(({ state }) => state !== "missing" && state !== "moved").length + unlistedCount,
 		]);
-	const shelfNouns = (layout.flowView?.outline.shelves ?? []).flatMap(({ noun }) => noun);
+	const shelfNouns = (layout.outline?.shelves ?? []).flatMap(({ noun }) => noun);
 	return {
 		"# a second,?": onSomeLane(({ count }, { numbers }) => count === numbers[0]),
 		"# a second, # fails?": onSomeLane(
@@ -146,7 +146,7 @@ function paintedOracles(layout: TopologyLayout): Oracles {
 				return values.filter((value) => value !== false).join() === numbers.join();
 			}),
 		"\\+#(?: more)?": (question) => {
-			const slots = (layout.flowView?.outline.shelves ?? []).map((place) => place.slots);
+			const slots = (layout.outline?.shelves ?? []).map((place) => place.slots);
 			const count = Number(question.numbers[0]);
 			return sizesOfShelves(question).some((size) => size >= count && size - count <= Math.max(...slots));
 		},

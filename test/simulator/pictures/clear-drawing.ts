@@ -34,7 +34,7 @@ export function expectClear(layout: TopologyLayout, scenes: readonly TopologySce
 		expect(picture.symbols, "the places of the nodes").toEqual(pictures[0]?.symbols);
 		expect(wallProblems(picture.layout, partition ?? [], nodes.length)).toEqual([]);
 	}
-	for (const { nodes, box } of layout.flowView?.frames ?? []) {
+	for (const { nodes, box } of layout.frames) {
 		const inside = layout.items.filter(({ kind, body }) => kind !== "switch" && overlap(body, box));
 		expect(new Set(inside.flatMap(({ vertices }) => vertices)), "the nodes in a frame").toEqual(new Set(nodes));
 	}

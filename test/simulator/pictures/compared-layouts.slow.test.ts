@@ -36,10 +36,10 @@ function foldedDifferences(layout: TopologyLayout, plan: Plan, other: Plan): rea
 	return [...bars, ...beads];
 }
 
-const mannerOf = ({ size, style, flowView, followsPositions }: TopologyLayout) => ({
+const mannerOf = ({ size, style, axis, followsPositions }: TopologyLayout) => ({
 	size,
 	style,
-	axis: flowView?.axis,
+	axis,
 	followsPositions,
 });
 

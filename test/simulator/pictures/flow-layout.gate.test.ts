@@ -53,7 +53,7 @@ describe.each(labIds)("the flow view of %s", (lab) => {
 	test("has lines that avoid other nodes and all labels, and a click reaches each line and frame", () => {
 		for (const size of canvases) {
 			const given = layOutRun(plan, size);
-			const { idleLanes, frames } = required(given.flowView, "the flow view");
+			const { idleLanes, frames } = given;
 			const undrawn = undrawnEdges(given, describeStartingScene(plan, "up"));
 			const layout = { ...given, painted: { lanes: idleLanes, undrawnEdges: undrawn } };
 			const lines = [

@@ -123,7 +123,7 @@ test("a story's arrows end at a folded group, which a file unfolds to show the v
 	);
 	expect(placed.arrows).toHaveLength(story.arrows.filter(({ from, to }) => from === 0 || to === 0).length);
 	expect(placed.arrows.flatMap(({ points }) => points).filter((point) => contains(body, point))).toEqual([]);
-	const exported = layOutForExport(plan, required(layout.flowView, "the flow view").outline, { story });
+	const exported = layOutForExport(plan, required(layout.outline, "the outline"), { story });
 	expect(exported.items.filter(({ kind }) => kind === "folded")).toEqual([]);
 });
 
@@ -172,7 +172,7 @@ describe("a message in the flow view", () => {
 	const [shop, server, monitor] = ["shop", "a-1", "monitor"].map((name) =>
 		plan.nodes.findIndex((node) => node.name === name),
 	) as [number, number, number];
-	const routineName = plan.names.findIndex((name) => layout.flowView?.outline.routineNames.includes(name));
+	const routineName = plan.names.findIndex((name) => layout.outline?.routineNames.includes(name));
 	/** Halfway along each link of its route. */
 	const hopsOf = (from: number, to: number, name = -1): readonly FlightInfo[] =>
 		new Routes(plan).directionsBetween(from, to).map((direction) => ({

@@ -21,7 +21,7 @@ test.each([...halves, ...Object.values(flowCanvases)])(
 			linkLines(layout, scene).find(({ problem }) => problem !== undefined),
 			"the link",
 		);
-		const lanes = required(layout.flowView, "the flow view").idleLanes;
+		const lanes = layout.idleLanes;
 		const rows = texts.filter(({ text }) => /^(heartbeats|ignored|clocks differ)/.test(text));
 		expect(rows.map(({ text }) => text).join(" ")).toMatch(/^heartbeats ignored/);
 		expect(lanes.length).toBeGreaterThan(0);

@@ -72,7 +72,7 @@ describe("the first drawing", () => {
 			layOutLesson(plan, size),
 			layOutForExport(reopened, outlineLab(reopened, captionsByName)),
 		];
-		expect(layouts.map(({ flowView }) => (flowView ? "flows" : "wiring"))).toEqual([expected, expected, expected]);
+		expect(layouts.map(({ kind }) => kind)).toEqual([expected, expected, expected]);
 		const symbolCount = plan.nodes.length + (expected === "wiring" ? plan.switches.length : 0);
 		expect(buildClusterThumbnail(plan).nodes).toHaveLength(symbolCount);
 	});
@@ -85,8 +85,8 @@ describe("the first drawing", () => {
 	});
 
 	test("gives way to the user's choice", () => {
-		expect(layOut(networkPlan({ links: routers, more: "drawing: { wiring: true }" }), false).flowView).toBeDefined();
-		expect(layOut(networkPlan({ links: routers, more: "drawing: { wiring: false }" }), true).flowView).toBeUndefined();
+		expect(layOut(networkPlan({ links: routers, more: "drawing: { wiring: true }" }), false).kind).toBe("flows");
+		expect(layOut(networkPlan({ links: routers, more: "drawing: { wiring: false }" }), true).kind).toBe("wiring");
 	});
 
 	test("of every built-in lab is the flow view, also without its hints, as an assignment holds it", () => {

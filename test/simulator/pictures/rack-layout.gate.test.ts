@@ -24,7 +24,7 @@ import { planOfShape, randomRackScene, randomShape, type Shape } from "./random-
 const canvases = Object.values(rackCanvases);
 const usual: Shape = { racks: [6, 6, 6], hasRegions: true, cores: 2, nameServers: 3, prefix: "" };
 
-const racksOf = ({ flowView }: TopologyLayout) => required(flowView?.racks, "the racks");
+const racksOf = ({ racks }: TopologyLayout) => required(racks, "the racks");
 
 /** No task, copy or symbol covers another, and each arrow stays on the canvas and off all symbols. */
 function contentProblems(layout: TopologyLayout, scene: TopologyScene): readonly string[] {

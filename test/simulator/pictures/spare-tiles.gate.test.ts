@@ -44,9 +44,9 @@ describe.each(Object.entries(flowCanvases))("at %s", (_name, size) => {
 		expect(layout.size).toEqual(size);
 		const nodes = servers(count).map((name) => door.nodes.findIndex((node) => node.name === name));
 		expect(new Set(nodes.map((node) => layout.vertices[node]?.x)).size).toBe(1);
-		expect(nodes.map((node) => layout.flowView?.laneOf(1, node)?.to.name)).toEqual(servers(count));
+		expect(nodes.map((node) => layout.laneOf(1, node)?.to.name)).toEqual(servers(count));
 		expect(layout.edges).toHaveLength(count + 1);
-		const lines = nodes.map((node) => required(layout.flowView?.laneOf(1, node), "a lane").points);
+		const lines = nodes.map((node) => required(layout.laneOf(1, node), "a lane").points);
 		for (let x = Math.max(...lines.map((line) => startOf(line).x)); x < endOf(lines[0] ?? []).x - 1; x += 4) {
 			const levels = lines.map((line) => Math.round(levelAt(line, x)));
 			expect(levels, `the order of the arrows at ${x}`).toEqual(levels.toSorted((a, b) => a - b));

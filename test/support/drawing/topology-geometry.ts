@@ -102,5 +102,5 @@ export const centresOf = ({ vertices }: TopologyLayout): readonly Point[] =>
 /** A flow view with only the edges that are always drawn. */
 export const withoutHiddenEdges = (layout: TopologyLayout): TopologyLayout => ({
 	...layout,
-	edges: layout.edges.filter((_, edge) => !layout.flowView?.hiddenEdges.has(edge)),
+	edges: layout.edges.filter((_, edge) => !layout.hiddenEdges.has(edge)),
 });

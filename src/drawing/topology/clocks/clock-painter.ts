@@ -38,7 +38,7 @@ function paintClockBadge({ surface, palette }: Painter, vertex: PlacedVertex): v
 }
 
 export function paintClocks(painter: Painter, tags: readonly ClockTag[], scene: TopologyScene): void {
-	const { vertices, flowView } = painter.layout;
+	const { vertices, kind } = painter.layout;
 	for (const tag of tags) paintTag(painter, tag);
 	for (const [node, look] of scene.nodes.entries()) {
 		const vertex = vertices[node];
@@ -47,7 +47,7 @@ export function paintClocks(painter: Painter, tags: readonly ClockTag[], scene: 
 		const hasOwnTag = !isGroupItem(item) && tags.some((tag) => tag.item === item);
 		const hasGauge = item.card?.gauges.some(({ place }) => place.hidesSkew);
 		// In lessons and stories, the offset in the label is enough.
-		const isInLabel = look.clock === undefined && item.kind === "node" && !item.isBead && flowView?.racks === undefined;
+		const isInLabel = look.clock === undefined && item.kind === "node" && !item.isBead && kind !== "racks";
 		if (!hasOwnTag && !hasGauge && !isInLabel) paintClockBadge(painter, vertex);
 	}
 }

@@ -126,9 +126,9 @@ function readItem({ vertices, card }: PlacedItem, scene: TopologyScene): ClockRe
 }
 
 /** Reserved for what is not drawn: hidden switches, and the steps of a command before the first one. */
-function unusedBoxes({ items, flowView }: TopologyLayout, { computer }: TopologyScene): ReadonlySet<Box> {
-	if (flowView === undefined) return new Set();
-	const header = computer?.command === undefined ? flowView.racks?.header : undefined;
+function unusedBoxes({ kind, items, racks }: TopologyLayout, { computer }: TopologyScene): ReadonlySet<Box> {
+	if (kind === "wiring") return new Set();
+	const header = computer?.command === undefined ? racks?.header : undefined;
 	const switches = items.flatMap(({ kind, body }) => (kind === "switch" ? [body] : []));
 	return new Set(header === undefined ? switches : [...switches, header.firstStep, header.secondStep]);
 }
@@ -151,7 +151,7 @@ export function placeClocks(layout: TopologyLayout, { scene, items, taken, readL
 	if (wanted.length === 0) return [];
 	const unused = unusedBoxes(layout, scene);
 	const reserved = occupiedBoxes(layout).filter((box) => !unused.has(box));
-	const racks = layout.flowView?.racks?.racks.map(({ box }) => box) ?? [];
+	const racks = layout.racks?.racks.map(({ box }) => box) ?? [];
 	const obstacles = { boxes: [...reserved, ...racks, ...boundaryBoxes(layout), ...taken], lines: readLines() };
 	wanted.sort((a, b) => Number(b.reading.isWrong) - Number(a.reading.isWrong));
 	return wanted.slice(0, tagsMax).flatMap(({ item, reading }) => {

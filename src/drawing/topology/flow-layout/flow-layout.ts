@@ -146,13 +146,16 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 			avoidsObstacles: model.edges.length <= routedEdgesMax && items.length <= searchedItemsMax,
 		};
 		const drawnEdges = model.edges.filter((edge) => !touchesSpareTile(model, edge));
-		const { edges, flowView } = layOutLanes({ ...board, plan, outline, edges: drawnEdges });
+		const { edges, ...framesAndLanes } = layOutLanes({ ...board, plan, outline, edges: drawnEdges });
 		return {
+			kind: "flows",
+			outline,
+			axis,
 			size,
 			style,
 			items,
 			edges,
-			flowView: { ...flowView, axis },
+			...framesAndLanes,
 			followsPositions,
 			...placeVerticesAndLinks(model, { items, edges }, composition),
 			regions: [],

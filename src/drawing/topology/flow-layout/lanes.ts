@@ -5,7 +5,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import { Routes } from "../../../shared/projection/routes.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import type { Point } from "../../geometry/points.ts";
-import type { FlowView, Lane, NodeRoute, Terminal } from "../flow-view.ts";
+import type { FramesAndLanes, Lane, NodeRoute, Terminal } from "../flow-view.ts";
 import type { PlacedEdge } from "../topology-layout.ts";
 import { type Edge, isSpareTile } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
@@ -45,10 +45,7 @@ export interface LaneSource extends Omit<RoutingBoard, "partners"> {
 	readonly edges: readonly Edge[];
 }
 
-export function layOutLanes(source: LaneSource): {
-	readonly edges: readonly PlacedEdge[];
-	readonly flowView: FlowView;
-} {
+export function layOutLanes(source: LaneSource): FramesAndLanes & { readonly edges: readonly PlacedEdge[] } {
 	const { plan, outline, items, frames, freeShelves } = source;
 	const itemAt = (index: number): PlacedItem => required(items[index], "an item");
 	const itemOf = new Map(items.flatMap((item) => item.vertices.map((vertex) => [vertex, item] as const)));
@@ -127,8 +124,5 @@ export function layOutLanes(source: LaneSource): {
 		if (lane !== undefined && lane.routes.length > 0) switched.add(lane);
 	}
 	if (switched.size <= switchedLanesMax) for (const lane of switched) idleLanes.add(lane);
-	return {
-		edges,
-		flowView: { outline, innerLinks, frames, freeShelves, hiddenEdges, idleLanes: [...idleLanes], laneOf },
-	};
+	return { edges, innerLinks, frames, freeShelves, hiddenEdges, idleLanes: [...idleLanes], laneOf };
 }

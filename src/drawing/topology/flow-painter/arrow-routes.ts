@@ -98,7 +98,7 @@ function routeArrows(
 	arrows: readonly Arrow[],
 	shelves: readonly DrawnShelf[],
 ): readonly DrawnArrow[] {
-	if (layout.flowView === undefined || arrows.length === 0) return [];
+	if (layout.kind === "wiring" || arrows.length === 0) return [];
 	const nodes = layout.items.filter(({ kind, isBead }) => kind === "node" && !isBead);
 	const names = nodes.map((item) => nameBoxOf(item, layout));
 	const obstacles = [

@@ -131,7 +131,7 @@ function shelfKey(layout: TopologyLayout, scene: TopologyScene): readonly Legend
 }
 
 export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly LegendEntry[] {
-	if (layout.flowView?.racks !== undefined) return rackKey(layout, scene, shelfKey(layout, scene));
+	if (layout.kind === "racks") return rackKey(layout, scene, shelfKey(layout, scene));
 	const flows = drawnFlows(layout, scene);
 	const gauges = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge]));
 	// A bar that stands in for cells or a queue is explained by its own text.
@@ -145,7 +145,7 @@ export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly 
 	const hasAbandoned = rooms.some(({ form, place }) => form === "queue" && gauges.get(place.id)?.abandoned);
 	return [
 		...shelfKey(layout, scene),
-		...(layout.flowView?.outline.markedNames.map(markedMessageEntry) ?? []),
+		...(layout.outline?.markedNames.map(markedMessageEntry) ?? []),
 		...(flows.length > 0 ? [flowEntry(labels.flow, undefined)] : []),
 		...(flows.some(({ failure }) => failure !== undefined) ? [flowEntry(labels.failingFlow, "error")] : []),
 		// The end of a long key is cut off, and the other gauges have texts of their own.

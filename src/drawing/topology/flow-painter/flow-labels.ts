@@ -91,13 +91,13 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 }
 
 /** The idle lanes of a sender that spreads its requests over most of its equal receivers. */
-function starvedRequests({ flowView }: TopologyLayout, scene: TopologyScene, flows: readonly DrawnFlow[]): Request[] {
+function starvedRequests({ outline, laneOf }: TopologyLayout, scene: TopologyScene, flows: readonly DrawnFlow[]): Request[] {
 	const counts = new Map(flows.filter((flow) => !isFading(flow)).map(({ lane, count }) => [lane, count]));
-	const lanes = (flowView?.outline.calls ?? []).flatMap(({ from, to }) => {
+	const lanes = (outline?.calls ?? []).flatMap(({ from, to }) => {
 		const [sender, otherSender] = from;
 		if (sender === undefined || otherSender !== undefined) return [];
 		if (new Set(to.map((node) => scene.nodes[node]?.role)).size > 1) return [];
-		const fan = [...new Set(to.flatMap((node) => flowView?.laneOf(sender, node) ?? []))];
+		const fan = [...new Set(to.flatMap((node) => laneOf(sender, node) ?? []))];
 		const busyCount = fan.filter((lane) => (counts.get(lane) ?? 0) >= sharedRateMin).length;
 		return busyCount > fan.length / 2 ? fan.filter((lane) => !counts.has(lane) && lane.routes.length > 0) : [];
 	});
@@ -157,7 +157,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 	const board = new Board(fixed, 1);
 	const placed: Box[] = [];
 	const isOnFrame = (box: Box): boolean =>
-		layout.flowView?.frames.some((frame) => {
+		layout.frames.some((frame) => {
 			const sharedPx2 = overlapArea(box, frame.box);
 			return sharedPx2 > 0 && sharedPx2 < overlapArea(box, box) - 1;
 		}) === true;

@@ -44,8 +44,8 @@ function failureOf(flows: readonly Flow[]): FlowFailure | undefined {
 	return doMostFail || failing.length === flows.length ? failing[0]?.failure : undefined;
 }
 
-const reverseOf = ({ flowView }: TopologyLayout, { from, to }: Lane): Lane | undefined =>
-	flowView?.laneOf(firstNodeOf(to), firstNodeOf(from));
+const reverseOf = ({ laneOf }: TopologyLayout, { from, to }: Lane): Lane | undefined =>
+	laneOf(firstNodeOf(to), firstNodeOf(from));
 
 /** Between a server and a folded group that is off the way of the work. Its flow is drawn only when it fails. */
 export function isHousekeeping({ vertices }: TopologyLayout, { from, to }: Lane): boolean {
@@ -61,7 +61,7 @@ function transferLanes(layout: TopologyLayout, { arrows = [], nodes }: TopologyS
 	const lanes = arrows.flatMap(({ kind, from, to }) => {
 		const [a = -1, b = -1] = [holderOf(layout, from), holderOf(layout, to)];
 		if (kind !== "transfer" || [nodes[a], nodes[b]].some((look) => look === undefined || isClient(look))) return [];
-		return [layout.flowView?.laneOf(a, b), layout.flowView?.laneOf(b, a)];
+		return [layout.laneOf(a, b), layout.laneOf(b, a)];
 	});
 	return new Set(lanes);
 }
@@ -81,7 +81,7 @@ export function switchedLanes(
 			return from === undefined || to === undefined ? [] : [{ arrow, from, to }];
 		});
 	if (switches.length === 0) return new Map();
-	const laneOf = ({ from, to }: Pick<Flow, "from" | "to">): Lane | undefined => layout.flowView?.laneOf(from, to);
+	const laneOf = ({ from, to }: Pick<Flow, "from" | "to">): Lane | undefined => layout.laneOf(from, to);
 	const isSwitchedOff = (flow: Flow): boolean => switches.some(({ from, to }) => from === flow.from && to === flow.to);
 	const inUse = new Set(flows.filter((flow) => flow.count > 0 && !isSwitchedOff(flow)).map(laneOf));
 	return new Map(
@@ -94,12 +94,12 @@ export function switchedLanes(
 
 /** The failing ones come last, and are painted on top. */
 export function drawnFlows(layout: TopologyLayout, scene: TopologyScene): readonly DrawnFlow[] {
-	const { flowView, style } = layout;
-	if (flowView === undefined || flowView.racks !== undefined) return [];
-	const usualRate = Math.max(width.rateMin, flowView.outline.usualRate);
+	if (layout.kind !== "flows") return [];
+	const { outline, style, laneOf } = layout;
+	const usualRate = Math.max(width.rateMin, outline.usualRate);
 	const transfers = transferLanes(layout, scene);
 	const switched = switchedLanes(layout, scene);
-	const byLane = Map.groupBy(scene.flows ?? [], ({ from, to }) => flowView.laneOf(from, to));
+	const byLane = Map.groupBy(scene.flows ?? [], ({ from, to }) => laneOf(from, to));
 	const drawn = [...byLane].flatMap(([lane, parts]): DrawnFlow[] => {
 		const count = sumOf(parts, (flow) => flow.count);
 		const failure = failureOf(parts);
@@ -139,7 +139,7 @@ export function openLanes(layout: TopologyLayout, scene: TopologyScene): readonl
 	const isOpen = (route: NodeRoute): boolean =>
 		route.links.every((link) => links[link]?.state === "up" || links[link]?.state === "changed") &&
 		(!sideOf.has(route.from) || !sideOf.has(route.to) || sideOf.get(route.from) === sideOf.get(route.to));
-	const lanes = isQuiet ? [] : (layout.flowView?.idleLanes ?? []);
+	const lanes = isQuiet ? [] : (layout.idleLanes);
 	return lanes.filter((lane) => lane.routes.some(isOpen) && !switched.has(lane));
 }
 
@@ -157,8 +157,9 @@ function stubFaultOf(look: LinkLook | undefined): readonly string[] {
 }
 
 /** In the flow view, gauges replace the estimates of load and queue, and a node whose requests fail is marked. */
-export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, scene: TopologyScene): TopologyScene {
-	if (flowView === undefined) return scene;
+export function sceneForLayout(layout: TopologyLayout, scene: TopologyScene): TopologyScene {
+	if (layout.kind === "wiring") return scene;
+	const { outline, innerLinks, vertices, linksOf } = layout;
 	const isInFold = ({ from, to }: Flow): boolean =>
 		vertices[to]?.item.kind === "folded" && vertices[from]?.item === vertices[to].item;
 	const flows = scene.flows?.filter((flow) => !isInFold(flow)) ?? [];
@@ -172,16 +173,16 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 		// A client whose retries succeed elsewhere does not fail.
 		const isServed = isClient(look) && look.caption?.tone === "good";
 		const kind = vertices[node]?.item.kind;
-		const loadRatio = (kind === "summary" && flowView.racks === undefined) || kind === "grid" ? look.loadRatio : null;
+		const loadRatio = (kind === "summary" && layout.kind === "flows") || kind === "grid" ? look.loadRatio : null;
 		// A stub has no room for a label.
 		const stubFaults = linksOf(node).flatMap((link) =>
-			flowView.innerLinks.has(link) ? stubFaultOf(scene.links[link]) : [],
+			innerLinks.has(link) ? stubFaultOf(scene.links[link]) : [],
 		);
 		return {
 			...look,
 			...(stubFaults.length > 0 && { faults: [...stubFaults, ...(look.faults ?? [])] }),
 			loadRatio,
-			queueLength: kind === "node" && !vertices[node]?.item.isBead ? unboxedQueueOf(node, flowView.outline, scene) : 0,
+			queueLength: kind === "node" && !vertices[node]?.item.isBead ? unboxedQueueOf(node, outline, scene) : 0,
 			isFailing: isRunning && !isServed && failureOf(own) !== undefined,
 		};
 	});
@@ -200,12 +201,12 @@ export function flowPhrases({ count, servedCount, failedCount, failure, isUncert
 
 /** The flows, gauges, shelves and arrows as text, for screen readers. */
 export function describeWork(layout: TopologyLayout, scene: TopologyScene): readonly string[] {
-	if (layout.flowView?.racks !== undefined) return describeRacks(layout, scene);
+	if (layout.kind === "racks") return describeRacks(layout, scene);
 	const flows = (scene.hidesRates ? [] : drawnFlows(layout, scene)).map(
 		(flow) => `${drawingLabels.flows.between(flow.lane.from.name, flow.lane.to.name)}: ${flowPhrases(flow).join(", ")}`,
 	);
 	const texts = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge.texts[0]]));
-	const filled = layout.flowView?.outline.places.filter(({ id }) => texts.has(id)) ?? [];
+	const filled = layout.outline?.places.filter(({ id }) => texts.has(id)) ?? [];
 	const gauges = groupBy(filled, ({ node }) => node).map(
 		(places) => `${scene.nodes[places[0].node]?.name}: ${places.map(({ id }) => texts.get(id)).join(", ")}`,
 	);

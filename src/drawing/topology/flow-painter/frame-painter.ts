@@ -77,7 +77,7 @@ export function paintRevealedSwitches(painter: Painter, scene: TopologyScene, ot
 		const { x, y, role, name, body } = item;
 		const part = { kind: "node", vertex: item.vertices[0] } as const;
 		asPart(surface, part, () => paintNodeSymbol(surface, { x, y, role, radius: body.right - x }, palette));
-		if (layout.flowView?.frames.some(({ box }) => overlapArea(box, body) > 0)) return [body];
+		if (layout.frames.some(({ box }) => overlapArea(box, body) > 0)) return [body];
 		const run = nameRun(painter, displayName(name), notePx(layout.style), "soft");
 		const sizes = { body: sizeOf(body), label: { width: run.widthPx, height: lineHeight(layout.style) } };
 		const free = (Object.keys(labelSides) as LabelSide[])

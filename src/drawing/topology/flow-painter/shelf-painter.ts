@@ -136,7 +136,7 @@ function paintShelf(painter: Painter, drawn: DrawnShelf, scene: TopologyScene): 
 /** The free shelves share a frame, so that they do not seem to belong to the nearest node. */
 export function paintShelves(painter: Painter, shelves: readonly DrawnShelf[], scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
-	const free = shelves.flatMap(({ room }) => (layout.flowView?.freeShelves.includes(room) ? room.box : []));
+	const free = shelves.flatMap(({ room }) => (layout.freeShelves.includes(room) ? room.box : []));
 	if (free.length > 0)
 		surface.rect(areaOf(inflate(boundsOf(free), freePaddingPx), freePaddingPx), {
 			fill: palette.surface,

@@ -33,8 +33,8 @@ const isPresent = ({ state }: Token): boolean => state !== "moved" && state !== 
 export const countOf = ({ tokens, unlistedCount = 0 }: Shelf, { countsMissing }: ShelfPlace): number =>
 	tokens.filter((token) => countsMissing || isPresent(token)).length + unlistedCount;
 
-export const holderOf = ({ flowView }: TopologyLayout, end: ArrowEnd): number | undefined =>
-	"node" in end ? end.node : flowView?.outline.shelves.find(({ id }) => id === end.place)?.nodes[0];
+export const holderOf = ({ outline }: TopologyLayout, end: ArrowEnd): number | undefined =>
+	"node" in end ? end.node : outline?.shelves.find(({ id }) => id === end.place)?.nodes[0];
 
 export function slotBox({ box, inset, pitch, columns }: PlacedShelf, slot: number): Box {
 	const left = box.left + inset.x + (slot % columns) * pitch.width;
@@ -97,9 +97,9 @@ function drawShelf(room: PlacedShelf, shelf: Shelf, scene: TopologyScene): Drawn
 	return { room, shelf, isStopped, tokens, omittedCount };
 }
 
-export function placedShelves({ items, flowView }: TopologyLayout): readonly PlacedShelf[] {
-	if (flowView === undefined) return [];
-	return [...[...items, ...flowView.frames].flatMap(({ shelves = [] }) => shelves), ...flowView.freeShelves];
+export function placedShelves({ kind, items, frames, freeShelves }: TopologyLayout): readonly PlacedShelf[] {
+	if (kind === "wiring") return [];
+	return [...[...items, ...frames].flatMap(({ shelves = [] }) => shelves), ...freeShelves];
 }
 
 export function drawnShelves(layout: TopologyLayout, scene: TopologyScene): readonly DrawnShelf[] {

@@ -18,7 +18,8 @@ import { distance, offsetFromLine, type Point, pointAlong } from "../../geometry
 import { closed, cornersOf } from "../../geometry/polygons.ts";
 import { shapeForRole } from "../../node-state.ts";
 import { findFreeSpot } from "../flow-layout/free-spot.ts";
-import type { FlowView } from "../flow-view.ts";
+import type { FramesAndLanes } from "../flow-view.ts";
+import type { LayoutKind } from "../layout-kind.ts";
 import { centroid, hasNamelessMembers, isGroupItem } from "../topology-model.ts";
 import { occupiedBoxes, type PlacedItem } from "../wiring-layout/placement.ts";
 import { circlePoints } from "../wiring-layout/rings.ts";
@@ -53,13 +54,12 @@ interface Vertex extends Point {
 }
 
 /** The part of a layout that the walls depend on. */
-interface Drawing {
+type Drawing = FramesAndLanes & LayoutKind & {
 	readonly size: Size;
 	readonly items: readonly PlacedItem[];
 	readonly vertices: readonly (Vertex | undefined)[];
 	readonly edges: readonly { readonly points: readonly Point[] }[];
-	readonly flowView?: FlowView;
-}
+};
 
 const labelSize: Size = { width: 112, height: 30 };
 export const letterRadiusPx = 10;
@@ -88,14 +88,14 @@ function occupantOf(vertex: number, { x, y, radius, label, item }: Vertex, group
 }
 
 /** A wall goes round a group of nodes as a whole, unless the partition splits it. */
-function occupantsOf({ items, vertices, flowView }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
-	const frames = (flowView?.frames ?? []).flatMap(({ nodes, box }): Occupant[] => {
+function occupantsOf({ kind, items, vertices, frames: allFrames }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
+	const frames = allFrames.flatMap(({ nodes, box }): Occupant[] => {
 		const [group = noGroup, other] = new Set(nodes.map((node) => groupOf[node]));
 		return other === undefined ? [{ group, vertices: nodes, body: cornersOf(box), label: undefined }] : [];
 	});
 	const framed = new Set(frames.flatMap((frame) => frame.vertices));
 	const others = items.flatMap((item) => {
-		if (framed.has(item.vertices[0]) || (flowView !== undefined && item.kind === "switch")) return [];
+		if (framed.has(item.vertices[0]) || (kind !== "wiring" && item.kind === "switch")) return [];
 		const group = required(groupOf[item.vertices[0]], "the group of a vertex");
 		return isGroupItem(item) && item.vertices.every((vertex) => groupOf[vertex] === group)
 			? { group, vertices: item.vertices, body: cornersOf(item.body), label: undefined }
@@ -111,8 +111,8 @@ function occupantsOf({ items, vertices, flowView }: Drawing, groupOf: readonly n
 }
 
 /** The headings of the frames that the partition splits. Walls keep clear of them. */
-function headingsOf({ flowView }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
-	const split = flowView?.frames.filter(({ nodes }) => new Set(nodes.map((node) => groupOf[node])).size > 1) ?? [];
+function headingsOf({ frames }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
+	const split = frames.filter(({ nodes }) => new Set(nodes.map((node) => groupOf[node])).size > 1);
 	return split.map(({ heading }) => ({ group: noGroup, vertices: [], body: cornersOf(heading), label: undefined }));
 }
 
@@ -205,8 +205,7 @@ function outsideGroupOf({ vertices }: Drawing, groups: readonly (readonly [Occup
 
 /** @returns undefined if the drawing shows fewer than two groups */
 export function describeBoundary(layout: Drawing, groupOf: readonly number[]): Boundary | undefined {
-	const { flowView } = layout;
-	const edges = [...layout.edges.filter((_, edge) => !flowView?.hiddenEdges.has(edge)), ...(flowView?.idleLanes ?? [])];
+	const edges = [...layout.edges.filter((_, edge) => !layout.hiddenEdges.has(edge)), ...layout.idleLanes];
 	const drawing = { ...layout, edges };
 	const occupants = occupantsOf(drawing, groupOf);
 	const drawnGroups = [...new Set(occupants.map(({ group }) => group))].filter((group) => group >= 0);
@@ -239,7 +238,7 @@ export function describeBoundary(layout: Drawing, groupOf: readonly number[]): B
 	// The label would hide the messages on a link, or that the link is cut. Off its wall, it could seem to
 	// belong to another frame.
 	const clearSpots = labelSpots.filter(
-		({ box, shift }) => isClear(box, taken, drawing) && (shift <= 1 || !flowView?.frames.length),
+		({ box, shift }) => isClear(box, taken, drawing) && (shift <= 1 || layout.frames.length === 0),
 	);
 	const label = uncover(bestSpot(clearSpots.length > 0 ? clearSpots : labelSpots, taken, drawing), taken, drawing);
 	taken.push(label);
@@ -254,7 +253,7 @@ export function describeBoundary(layout: Drawing, groupOf: readonly number[]): B
 		if (first !== undefined && isInFold(wall, drawing)) return { x: first.x, y: first.y };
 		const onWall = bestSpot(spotsOn(wall, letterSize), covered, drawing);
 		const box =
-			flowView === undefined || first?.item.kind === "summary"
+			layout.kind === "wiring" || first?.item.kind === "summary"
 				? onWall
 				: uncover(inflate(onWall, -letterInsetPx), covered, drawing);
 		covered.push(box);

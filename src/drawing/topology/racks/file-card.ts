@@ -88,8 +88,8 @@ function fillWithBlocks(file: FileInUse, title: Box, room: Box, sizePx: number):
 }
 
 /** Undefined without racks, and in a scene that does not show their content. */
-export function fillFileCard({ flowView, style }: TopologyLayout, { computer }: TopologyScene): FileCard | undefined {
-	const box = flowView?.racks?.header.fileCard;
+export function fillFileCard({ racks, style }: TopologyLayout, { computer }: TopologyScene): FileCard | undefined {
+	const box = racks?.header.fileCard;
 	if (box === undefined || computer === undefined) return undefined;
 	const inner = inflate(box, -card.paddingPx);
 	const title = { ...inner, top: box.top + 3, bottom: box.top + 3 + card.titlePx };

@@ -87,7 +87,7 @@ export function rackKey(
 	scene: TopologyScene,
 	ofTokens: readonly LegendEntry[],
 ): readonly LegendEntry[] {
-	const view = layout.flowView?.racks;
+	const view = layout.racks;
 	if (view === undefined) return ofTokens;
 	const rows = fillRows(layout, scene);
 	const kinds = new Set(rackArrows(view, rows, scene).map(({ kind }) => kind));

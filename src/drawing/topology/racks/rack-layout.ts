@@ -15,7 +15,7 @@ import { bareItem } from "../flow-layout/cards.ts";
 import { boundsOf, moveItem } from "../flow-layout/pieces.ts";
 import type { Frame } from "../flow-view.ts";
 import { displayName, groupGrid, groupPaddingPx, lineHeight, notePx, type SizeContext } from "../item-sizes.ts";
-import { createLayout, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
+import { createLayout, type Geometry, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
 import { buildModel, globOf, homesOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { arrangeRacks, cellHitBox, formsOf, gridSizeMin, placeRacks, type RackContent } from "./rack-grid.ts";
@@ -232,13 +232,18 @@ export function layOutRacks(request: RackLayoutRequest, computer: ComputerOutlin
 	const nodeItems = [...placeLaptop(cast, view.header.laptop), ...names.items, ...placeMachines(cast, view)];
 	const placed = placeVerticesAndLinks(cast.model, { items: nodeItems, edges: [] }, context);
 	const nodeVertices = placed.vertices.map((vertex, node) => vertex && refineVertex(view, vertex, node));
-	const { flowView, ...wiring } = wireRacks({ plan, model: cast.model, view, frames, nodeItems, nodeVertices });
-	const geometry = {
+	const wiring = wireRacks({ plan, model: cast.model, view, frames, nodeItems, nodeVertices });
+	const geometry: Geometry = {
+		kind: "racks",
+		outline,
+		racks: view,
 		...placed,
 		...wiring,
 		size,
 		style,
-		flowView: { ...flowView, outline, frames, freeShelves: [], idleLanes: [], racks: view },
+		frames,
+		freeShelves: [],
+		idleLanes: [],
 		followsPositions: false,
 		regions: [],
 		discs: [],

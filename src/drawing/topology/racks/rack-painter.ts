@@ -54,7 +54,7 @@ function uplinkFaultOf({ items, edges }: TopologyLayout, { group }: Frame, scene
 function noteOfRack(layout: TopologyLayout, frame: Frame, rack: Rack, scene: TopologyScene) {
 	const state = stateOfFrame(frame, scene) ?? uplinkFaultOf(layout, frame, scene);
 	if (state !== undefined) return { texts: [state], tone: "bad" } as const;
-	if (layout.flowView?.racks?.form !== "cells") return undefined;
+	if (layout.racks?.form !== "cells") return undefined;
 	const machines = rack.nodes.flatMap((node) => scene.nodes[node] ?? []);
 	const clocks = readClocks(machines);
 	if (clocks?.isWrong) {
@@ -86,7 +86,7 @@ function paintHeading(painter: Painter, frame: Frame, rack: Rack, note: ReturnTy
 
 function paintRackCards(painter: Painter, view: RackView, scene: TopologyScene): void {
 	for (const [index, rack] of view.racks.entries()) {
-		const frame = required(painter.layout.flowView?.frames[index], "the frame of a rack");
+		const frame = required(painter.layout.frames[index], "the frame of a rack");
 		paintFrameBox(painter, frame, scene);
 		paintHeading(painter, frame, rack, noteOfRack(painter.layout, frame, rack, scene));
 	}

@@ -17,9 +17,8 @@ export function countTasks({ nodes }: Rack, { computer }: TopologyScene): { coun
 }
 
 /** For screen readers. */
-export function describeRacks({ flowView }: TopologyLayout, scene: TopologyScene): readonly string[] {
+export function describeRacks({ racks: view, frames }: TopologyLayout, scene: TopologyScene): readonly string[] {
 	const { computer } = scene;
-	const view = flowView?.racks;
 	if (view === undefined || computer === undefined) return [];
 	const { file, command, machines, handovers } = computer;
 	const steps = [command?.first[0], command?.second?.texts[0], (command?.third ?? command?.shuffle)?.texts[0]].flatMap(
@@ -28,7 +27,7 @@ export function describeRacks({ flowView }: TopologyLayout, scene: TopologyScene
 	const contents =
 		view.form === "cells"
 			? view.racks.map(
-					(rack, index) => `${flowView?.frames[index]?.group.title}: ${labels.tasks(countTasks(rack, scene))[0]}`,
+					(rack, index) => `${frames[index]?.group.title}: ${labels.tasks(countTasks(rack, scene))[0]}`,
 				)
 			: machines.map(({ tasks, copies }) => [...tasks, ...copies].map(({ description }) => description).join("; "));
 	return [

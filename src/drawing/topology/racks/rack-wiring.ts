@@ -5,7 +5,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import type { Point } from "../../geometry/points.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { moveItem } from "../flow-layout/pieces.ts";
-import type { FlowView, Frame, Lane } from "../flow-view.ts";
+import type { Frame, Lane } from "../flow-view.ts";
 import type { PlacedEdge, TopologyLayout } from "../topology-layout.ts";
 import { isSpareTile, type TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
@@ -22,9 +22,7 @@ export interface WiringSource {
 	readonly nodeVertices: TopologyLayout["vertices"];
 }
 
-type Wiring = Pick<TopologyLayout, "items" | "vertices" | "edges" | "routeOf"> & {
-	readonly flowView: Pick<FlowView, "hiddenEdges" | "innerLinks" | "laneOf">;
-};
+type Wiring = Pick<TopologyLayout, "items" | "vertices" | "edges" | "routeOf" | "hiddenEdges" | "innerLinks" | "laneOf">;
 
 const switchSize = { width: 16, height: 16 };
 const switchPitchPx = 56;
@@ -103,10 +101,8 @@ export function wireRacks(source: WiringSource): Wiring {
 		vertices,
 		edges,
 		routeOf: (link) => routes.get(link) ?? [],
-		flowView: {
 			hiddenEdges: new Set(edges.keys()),
 			innerLinks: new Set(plan.links.flatMap(({ a, b }, link) => (isStub(a, b) || isStub(b, a) ? [link] : []))),
-			laneOf,
-		},
+		laneOf,
 	};
 }

@@ -179,7 +179,7 @@ function fillRow(place: RowPlace, look: NodeLook, { layout, scene, content }: Ro
 	const sizePx = notePx(style);
 	const ofLook = noteOfLook(look);
 	const nameEndX = place.name.left + estimateWidth(displayName(look.name), style.fontPx);
-	const isStacked = layout.flowView?.racks?.form === "stacked";
+	const isStacked = layout.racks?.form === "stacked";
 	const besideName = { ...place.name, left: nameEndX + noteGapPx };
 	const first =
 		ofLook ?? noteOfHandover(scene, place.node, false) ?? noteOfClock(look) ?? noteOfResults(scene, place.node);
@@ -206,7 +206,7 @@ function fillRow(place: RowPlace, look: NodeLook, { layout, scene, content }: Ro
 
 /** Empty unless the layout has racks with rows. */
 export function fillRows(layout: TopologyLayout, scene: TopologyScene): readonly Row[] {
-	const view = layout.flowView?.racks;
+	const view = layout.racks;
 	if (view === undefined || view.form === "cells") return [];
 	const contents = new Map(scene.computer?.machines.map((machine) => [machine.node, machine]));
 	return [...view.machines.values()].flatMap((place) => {

@@ -85,7 +85,7 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 		nodes: new Map(symbols),
 		obstacles: [...textBoxesOf(painter, quiet), ...marks, ...switches, ...(boundary ? [boundary.label] : [])],
 		groups: items.filter(isGroupItem).map(({ body }) => body),
-		frames: layout.flowView?.frames.flatMap(({ box, isOneTier }) => (isOneTier ? [box] : [])) ?? [],
+		frames: layout.frames.flatMap(({ box, isOneTier }) => (isOneTier ? [box] : [])),
 		standInOf: (node) => columnInFold(layout, node) ?? deadFrameOf(layout, quiet, node),
 		walls: boundary?.enclosures.map(({ outline }) => outline) ?? [],
 		lines: [...faulty, ...(boundary?.wallLines ?? [])].map(({ points }) => points),
@@ -120,8 +120,8 @@ function paintLines(
 }
 
 /** Full racks can leave a bubble no room near its node. It names that node, so it can do without a tail in the way. */
-function showsTail({ flowView }: Painter["layout"], { tail }: Bubble, { arrows, labels }: StoryLayout): boolean {
-	if (flowView?.racks === undefined) return true;
+function showsTail({ kind }: Painter["layout"], { tail }: Bubble, { arrows, labels }: StoryLayout): boolean {
+	if (kind !== "racks") return true;
 	const area = boundsOf(tail.map((corner) => boxAround(corner, { width: 0, height: 0 })));
 	const coversArrow = arrows.some(({ points }) => polylineCrosses(points, area));
 	return !coversArrow && labels.every(({ box }) => overlapArea(box, area) === 0);

@@ -124,18 +124,17 @@ function faultMarkOf(layout: TopologyLayout, scene: TopologyScene, { from, to }:
 
 /** The frame of a node's group, if all of the group is down. It then stands for the node, except to its own members. */
 export function deadFrameOf(
-	{ flowView }: TopologyLayout,
+	{ frames }: TopologyLayout,
 	scene: TopologyScene,
 	node: number,
 	seenFrom = -1,
 ): Box | undefined {
-	const frame = flowView?.frames.find(({ nodes }) => nodes.includes(node) && !nodes.includes(seenFrom));
+	const frame = frames.find(({ nodes }) => nodes.includes(node) && !nodes.includes(seenFrom));
 	return frame !== undefined && isGroupDown(frame.nodes, scene) ? frame.box : undefined;
 }
 
 /** The free end of a machine's row. Around its symbol, a cross would cover its own texts or those of its neighbours. */
-function rowEndOf({ flowView }: TopologyLayout, node: number): Box | undefined {
-	const view = flowView?.racks;
+function rowEndOf({ racks: view }: TopologyLayout, node: number): Box | undefined {
 	const box = view?.form === "cells" ? undefined : view?.machines.get(node)?.box;
 	return box && squareAround({ x: box.left + (box.right - box.left) * rowEndRatio, y: centreOf(box).y }, 0);
 }

@@ -4,8 +4,9 @@ import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import { type Box, boxAround, enclose, inflate, overlapArea, type Size, segmentCrosses } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
-import type { Card, FlowView, PlacedShelf } from "../flow-view.ts";
+import type { Card, FramesAndLanes, PlacedShelf } from "../flow-view.ts";
 import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "../item-sizes.ts";
+import type { LayoutKind } from "../layout-kind.ts";
 import { reservedBoxes } from "../racks/rack-view.ts";
 import type { Item, TopologyModel } from "../topology-model.ts";
 import { regionPaddingPx } from "./facing-columns.ts";
@@ -29,10 +30,11 @@ export interface PlacedItem extends Item, Place {
 export const boxesOfItem = ({ body, label, queue }: PlacedItem): readonly Box[] =>
 	queue === undefined ? [body, label] : [body, label, queue];
 
+type Occupants = FramesAndLanes & LayoutKind & { readonly items: readonly PlacedItem[] };
+
 /** The room that a layout reserves for symbols, labels, gauges, shelves and headings. */
-export function occupiedBoxes(layout: { readonly items: readonly PlacedItem[]; readonly flowView?: FlowView }): Box[] {
-	const { items, flowView } = layout;
-	const { frames = [], freeShelves = [], racks } = flowView ?? {};
+export function occupiedBoxes(layout: Occupants): Box[] {
+	const { items, frames, freeShelves, racks } = layout;
 	const shelves = [...frames.flatMap((frame) => frame.shelves), ...freeShelves];
 	const headings = frames.map(({ heading }) => heading);
 	const reserved = racks === undefined ? [] : reservedBoxes(racks);

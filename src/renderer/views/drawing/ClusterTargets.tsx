@@ -110,7 +110,7 @@ function GroupTargets({ run, layout, scene, onToggleGroup }: TargetsProps): Reac
 			? asNode(item.name, item.vertices, item.body, label)
 			: toggle(label, item.vertices, item.body, item.kind === "grid");
 	});
-	const frames = (layout.flowView?.frames ?? []).map(({ group, nodes, heading, box }) => {
+	const frames = layout.frames.map(({ group, nodes, heading, box }) => {
 		if (standsForNodes(nodes)) return asNode(group.title, nodes, box);
 		return group.isFolded ? toggle(group.title, nodes, heading, true) : null;
 	});
@@ -162,7 +162,7 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 	});
 	const inMarkedGroups = [
 		...layout.items.filter(isGroupItem).map(({ vertices }) => vertices),
-		...(layout.flowView?.frames ?? []).map((frame) => frame.nodes),
+		...layout.frames.map((frame) => frame.nodes),
 	].flatMap((members) => (isWhollyInvited(invited, members) ? members : []));
 	const nodes = scene.nodes.map(({ name, state, loadRatio, caption, skew, faults = [], isSelected }, node) => {
 		const vertex = layout.vertices[node];

@@ -34,7 +34,7 @@ export interface PlacedTraffic {
 
 /** The links that are drawn, and have no flow on them. */
 function findFreeLinks(layout: TopologyLayout, scene: TopologyScene): ReadonlySet<number> {
-	const drawn = layout.edges.filter((_, edge) => !layout.flowView?.hiddenEdges.has(edge));
+	const drawn = layout.edges.filter((_, edge) => !layout.hiddenEdges.has(edge));
 	const taken = new Set(drawnFlows(layout, scene).flatMap(({ lane }) => lane.routes.flatMap(({ links }) => links)));
 	return new Set(drawn.flatMap(({ links }) => links.slice(0, 1)).filter((link) => !taken.has(link)));
 }

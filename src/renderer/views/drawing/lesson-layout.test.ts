@@ -68,8 +68,8 @@ test("a group unfolds only for a walkthrough's messages between its own nodes", 
 test("a link between switches can be revealed alone", () => {
 	const plan = labPlan("three-copies");
 	const trunk = plan.links.findIndex(({ a, b }) => Math.min(a, b) >= plan.nodes.length);
-	const { edges, flowView } = revealLinks(layOutLesson(plan, stage), (link) => link === trunk);
-	expect(edges.flatMap(({ links }, edge) => (flowView?.hiddenEdges.has(edge) ? [] : links))).toEqual([trunk]);
+	const { edges, hiddenEdges } = revealLinks(layOutLesson(plan, stage), (link) => link === trunk);
+	expect(edges.flatMap(({ links }, edge) => (hiddenEdges.has(edge) ? [] : links))).toEqual([trunk]);
 });
 
 test("in a narrow window, a lesson keeps the tokens that a question may ask for", () => {

@@ -59,11 +59,11 @@ const spreadFactorMax = 1.2;
 
 /** Spreads unframed nodes over the whole canvas, which makes room for the labels of a walkthrough. */
 function spread(layout: TopologyLayout): TopologyLayout {
-	const { size, flowView } = layout;
+	const { kind, size, frames, freeShelves } = layout;
 	const items = layout.items.filter(({ kind }) => kind !== "switch");
 	// The wiring fills its canvas already.
-	if (flowView === undefined) return layout;
-	if (items.length < 2 || flowView.frames.length > 0 || flowView.freeShelves.length > 0) return layout;
+	if (kind === "wiring") return layout;
+	if (items.length < 2 || frames.length > 0 || freeShelves.length > 0) return layout;
 	const whole = boundingBox(items.flatMap(boxesOfItem)) as Box;
 	const [origin, corner] = [toCanvas({ x: 0, y: 0 }, size), toCanvas({ x: 1, y: 1 }, size)];
 	const stretch = (axis: "x" | "y", [startPx, endPx]: readonly [number, number], lengthPx: number) => {
@@ -113,11 +113,8 @@ export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOption
 
 /** Draws these links even if they are healthy and lead to a switch or into a group. */
 export function revealLinks(layout: TopologyLayout, isWanted: (link: number) => boolean): TopologyLayout {
-	const { flowView, edges } = layout;
-	if (flowView === undefined || flowView.hiddenEdges.size === 0) return layout;
-	const hiddenEdges = new Set([...flowView.hiddenEdges].filter((edge) => !edges[edge]?.links.some(isWanted)));
-	return {
-		...layout,
-		flowView: { ...flowView, hiddenEdges, idleLanes: hiddenEdges.size > 0 ? flowView.idleLanes : [] },
-	};
+	const { edges, idleLanes } = layout;
+	if (layout.hiddenEdges.size === 0) return layout;
+	const hiddenEdges = new Set([...layout.hiddenEdges].filter((edge) => !edges[edge]?.links.some(isWanted)));
+	return { ...layout, hiddenEdges, idleLanes: hiddenEdges.size > 0 ? idleLanes : [] };
 }

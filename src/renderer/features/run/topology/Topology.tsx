@@ -123,7 +123,7 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 		});
 		// The half-sized drawings of a comparison have no room for the timers.
 		const timerDrawing: TimerDrawing = {
-			showsTimers: () => topology.layout.flowView?.racks === undefined || run.story.store.get().open !== null,
+			showsTimers: () => topology.layout.kind !== "racks" || run.story.store.get().open !== null,
 			subscribe: (onChange) => run.story.store.subscribe(onChange),
 		};
 		const stopTimerFeed = run.state.mode !== "comparing" ? timerFeed.start(timerDrawing) : undefined;

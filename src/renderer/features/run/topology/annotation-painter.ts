@@ -88,7 +88,7 @@ const surroundingsOf = ({ width, height }: Size): readonly Box[] => [
 function paintLabels(surface: CanvasSurface, backdrop: Backdrop, annotations: Annotations): void {
 	const { state, graph, messages, symbolPx, busyLanes } = annotations;
 	const isOnBusyLane = ({ from, to }: FlightView): boolean => {
-		const lane = graph.layout.flowView?.laneOf(from, to);
+		const lane = graph.layout.laneOf(from, to);
 		return lane !== undefined && busyLanes.has(lane);
 	};
 	const nodeBoxes = [...backdrop.nodes.values(), ...backdrop.obstacles];
@@ -119,8 +119,8 @@ function paintLabels(surface: CanvasSurface, backdrop: Backdrop, annotations: An
 }
 
 /** A ring round a balancer would cross its flows, and only time its health checks. */
-export function hasTimerRing({ flowView, vertices }: TopologyLayout, node: number): boolean {
-	return flowView !== undefined && shapeForRole(vertices[node]?.item.role ?? "") !== "diamond";
+export function hasTimerRing({ kind, vertices }: TopologyLayout, node: number): boolean {
+	return kind !== "wiring" && shapeForRole(vertices[node]?.item.role ?? "") !== "diamond";
 }
 
 /** The node's badges are on the canvas below, so the ring leaves them out. */
@@ -150,7 +150,7 @@ export function paintAnnotations(context: CanvasRenderingContext2D, annotations:
 	const hasTexts = !isPlaying(state) && size.height >= timerTextHeightPxMin;
 	const running = timers.flatMap((timer) => timerTag(timer, state, atUs) ?? []);
 	const surface = new CanvasSurface(context, measureTextWidth);
-	const hasRings = graph.layout.flowView !== undefined;
+	const hasRings = graph.layout.kind !== "wiring";
 	for (const tag of running) paintRing(context, tag, annotations);
 	// Beside its ring, only the selected node says how much time is left.
 	const isSelected = ({ node }: Tag): boolean => state.selection?.kind === "node" && state.selection.node === node;

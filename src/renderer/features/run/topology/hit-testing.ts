@@ -92,7 +92,7 @@ const halfwayBonusRatio = 0.5;
  * hidden in a shared line.
  */
 function edgeDistances(
-	{ edges, items, sharedEdges, painted, flowView }: TopologyLayout,
+	{ edges, items, sharedEdges, painted, kind }: TopologyLayout,
 	point: Point,
 	tolerance: number,
 ): number[] {
@@ -101,7 +101,7 @@ function edgeDistances(
 		const halfwayPx = distance(point, interpolate(items[a] as Point, items[b] as Point, 0.5));
 		const linePx = sharedEdges?.has(edge) ? Number.POSITIVE_INFINITY : distanceToPolyline(point, points);
 		// In racks, that point can lie on a rack's name, far from the link.
-		if (flowView?.racks !== undefined) return linePx;
+		if (kind === "racks") return linePx;
 		return Math.min(linePx, halfwayPx * 2 - tolerance * halfwayBonusRatio);
 	});
 }
@@ -112,7 +112,7 @@ function edgeDistances(
  * @param prefer ignores labels and walls
  */
 export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: number, prefer?: "link"): Hit | undefined {
-	const { vertices, items, edges, regions, fans, boundary, painted, flowView } = layout;
+	const { vertices, items, edges, regions, fans, boundary, painted, racks, frames } = layout;
 	const symbol = vertices.findIndex(
 		(vertex) =>
 			isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0),
@@ -143,9 +143,9 @@ export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: num
 	const lane = painted?.lanes[laneDistances.indexOf(nearestPx)];
 	if (lane !== undefined) return hitOnLinks([...new Set(lane.routes.flatMap(({ links }) => links))], lane);
 	if (labelled >= 0) return { kind: "node", node: labelled };
-	const row = [...(flowView?.racks?.machines.values() ?? [])].find(({ box }) => contains(box, point));
+	const row = [...(racks?.machines.values() ?? [])].find(({ box }) => contains(box, point));
 	if (row !== undefined) return { kind: "node", node: row.node };
-	const frame = flowView?.frames.find(({ box }) => contains(box, point));
+	const frame = frames.find(({ box }) => contains(box, point));
 	if (frame?.group.isFolded && isOnIcon(frame.box, point)) return { kind: "toggle", first: frame.nodes[0] ?? -1 };
 	if (frame !== undefined) return { kind: "group", group: frame.group };
 	const region = regions.find((box) => contains(box, point));

@@ -78,10 +78,10 @@ export class Scene implements Drawing {
 	/** The flow view has no timers in folded groups, or around racks. */
 	#showTimers(): void {
 		const { timers } = this.#cluster;
-		const { flowView, vertices } = this.#graph.layout;
+		const { kind, vertices } = this.#graph.layout;
 		if (!this.#timerInputs.hasChanged(timers, vertices)) return;
-		const hasRoom = (node: number): boolean => flowView?.racks === undefined && vertices[node]?.item.kind === "node";
-		this.messages.timers = timers.filter(({ node }) => flowView === undefined || hasRoom(node));
+		const hasRoom = (node: number): boolean => kind === "flows" && vertices[node]?.item.kind === "node";
+		this.messages.timers = timers.filter(({ node }) => kind === "wiring" || hasRoom(node));
 	}
 
 	/** As last painted. */
@@ -156,11 +156,11 @@ export class Scene implements Drawing {
 		const rings = this.messages.timers.filter(({ node }) => hasTimerRing(layout, node));
 		const timerNames = [...new Set(rings.map((timer) => timerName(timer, state)))].sort();
 		const timers = timerNames.length > 0 ? [timerEntry(timerNames)] : [];
-		const isExpanded = hasKind("grid") || layout.flowView?.frames.some(({ group }) => group.isFolded);
+		const isExpanded = hasKind("grid") || layout.frames.some(({ group }) => group.isFolded);
 		const overlay: Overlay = {
 			legend: { ...legend, key: isTelling ? [] : [...legend.key, ...timers] },
-			showsWiring: layout.flowView === undefined,
-			showsRacks: layout.flowView?.racks !== undefined,
+			showsWiring: layout.kind === "wiring",
+			showsRacks: layout.kind === "racks",
 			isOversized: this.#graph.isOversized,
 			work: isPlaying(state) ? [] : describeWork(layout, scene),
 			healAt: layout.boundary === undefined ? null : this.#graph.toStage(centreOf(layout.boundary.label)),

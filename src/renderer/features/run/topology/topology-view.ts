@@ -30,12 +30,12 @@ export function targetOf({ run }: TopologyView, hit: Hit | DrawnTarget | undefin
 
 /** The frame of a group, and then those of its nodes that are drawn elsewhere. */
 export function boxesOfGroup(
-	{ flowView, regions, vertices }: TopologyLayout,
+	{ frames, regions, vertices }: TopologyLayout,
 	{ id, region, nodes }: NodeGroup,
 ): readonly Box[] {
 	const wired = regions.find((box) => box.region === region);
 	if (wired !== undefined) return [wired];
-	const frame = flowView?.frames.find(({ group }) => group.id === id);
+	const frame = frames.find(({ group }) => group.id === id);
 	const members = new Set(nodes);
 	const others = nodes
 		.flatMap((node) => (frame?.nodes.includes(node) ? [] : (vertices[node] ?? [])))
@@ -98,7 +98,7 @@ export function aimAt({ run }: TopologyView, target: DrawnTarget | null): void {
 
 /** Expands or collapses the group of a node. */
 export function toggleGroupOf({ graph }: TopologyView, node: number): void {
-	const { flowView, vertices } = graph.layout;
-	const unfolded = flowView?.frames.find(({ group, nodes }) => group.isFolded && nodes.includes(node));
+	const { frames, vertices } = graph.layout;
+	const unfolded = frames.find(({ group, nodes }) => group.isFolded && nodes.includes(node));
 	graph.expand(toggleExpanded(graph.view.expanded, unfolded?.nodes ?? vertices[node]?.item.vertices ?? []));
 }
