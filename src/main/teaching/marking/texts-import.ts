@@ -8,7 +8,7 @@ import type { MarkedHandIn } from "../../../teaching/assignment/marked-hand-in.t
 import { qualifiedQuestionId } from "../../../teaching/assignment/questions.ts";
 import type { ClassResults } from "../../../teaching/marking/class-results.ts";
 import { areSameTicks } from "../../../teaching/marking/criteria.ts";
-import { extraCell } from "../../../teaching/marking/mark-merge.ts";
+import { extraCell } from "../../../teaching/marking/concurrent-edits.ts";
 import { digestOfAnswer } from "../../../teaching/marking/name-redaction.ts";
 import { parseUploader } from "../../../teaching/marking/platform-names.ts";
 import { emptyMark, givesPoints, type MarkTarget, type MarkValue } from "../../../teaching/marking/records.ts";

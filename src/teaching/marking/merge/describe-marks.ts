@@ -9,7 +9,8 @@ import { describeLateRule, noLateRule } from "../rules.ts";
 import { contentHashOf } from "../uploads.ts";
 import type { InputDifference } from "./merge-marks.ts";
 import type { Difference } from "./merge-review.ts";
-import { type InputOf, isEmptyInput, type SharedInput } from "./shared-marks.ts";
+import { isEmptyInput, isMarkInput } from "./input-kinds.ts";
+import { type InputOf, type SharedInput } from "./shared-marks.ts";
 
 const answerCharsMax = 1_000;
 const listedNamesMax = 8;
@@ -194,7 +195,7 @@ export class MarksComparison {
 				const { id, later, theirs } = difference;
 				const describe = (side: Side): string =>
 					this.#describeValue(difference[side], difference[otherSide(side)]) || nothing;
-				const answer = later === null && "target" in theirs ? this.#findMark(theirs.target)?.answer : undefined;
+				const answer = later === null && isMarkInput(theirs) ? this.#findMark(theirs.target)?.answer : undefined;
 				return {
 					id,
 					later,
@@ -208,7 +209,7 @@ export class MarksComparison {
 
 	/** The number of hand-ins that have marks in these inputs, and are not on this computer. */
 	countWaiting(inputs: readonly SharedInput[]): number {
-		const attempts = inputs.flatMap((input) => ("target" in input && !isEmptyInput(input) ? input.target.attempt : []));
+		const attempts = inputs.flatMap((input) => (isMarkInput(input) && !isEmptyInput(input) ? input.target.attempt : []));
 		return new Set(attempts.filter((attempt) => this.#findAttempt(attempt) === undefined)).size;
 	}
 }

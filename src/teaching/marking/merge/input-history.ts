@@ -8,14 +8,8 @@ import { deriveClassResults } from "../class-results.ts";
 import { createSuccessorFinder } from "../list-change.ts";
 import { type Decision, type MarkingRecords, mapStudents, type Student } from "../records.ts";
 import { contentHashOf } from "../uploads.ts";
-import {
-	isEmptyInput,
-	type SharedChange,
-	type SharedInput,
-	subjectOf,
-	valueOfInput,
-	withdrawInput,
-} from "./shared-marks.ts";
+import { isEmptyInput, subjectOf, valueOfInput, withdrawInput, isMarkInput } from "./input-kinds.ts";
+import { type SharedChange, type SharedInput } from "./shared-marks.ts";
 
 /** By subject. */
 export type Changes = ReadonlyMap<string, SharedChange>;
@@ -41,7 +35,7 @@ export function replaceChanges(input: SharedInput, former: readonly (SharedChang
 export type Renamer = (input: SharedInput) => SharedInput;
 
 const attemptOf = (input: SharedInput): string | undefined =>
-	"target" in input ? input.target.attempt : input.kind === "authors" ? input.attempt : undefined;
+	isMarkInput(input) ? input.target.attempt : input.kind === "authors" ? input.attempt : undefined;
 
 /**
  * A student's id depends on the class list, and a hand-in's on whether it came in a platform's archive.
@@ -62,7 +56,7 @@ export function createRenamer(records: MarkingRecords, inputs: readonly SharedIn
 		return students.has(successor.id) ? successor : (resolveStudent(successor, students) ?? successor);
 	};
 	return (input) => {
-		if ("target" in input)
+		if (isMarkInput(input))
 			return { ...input, target: { ...input.target, attempt: renameAttempt(input.target.attempt) } };
 		const renamed = input.kind === "authors" ? { ...input, attempt: renameAttempt(input.attempt) } : input;
 		return mapStudents(renamed as Decision, renameStudent) as SharedInput;

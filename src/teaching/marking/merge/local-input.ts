@@ -12,6 +12,7 @@ import {
 	markingLimits,
 	type TeacherMark,
 } from "../records.ts";
+import { type CriterionInput, type MarkInput } from "./input-kinds.ts";
 import { type InputOf, isSharedDecision, type SharedInput } from "./shared-marks.ts";
 
 /** Stands for a tick whose criterion the question does not have. Such a mark gives no points on any computer. */
@@ -96,8 +97,6 @@ export function listInputs(records: MarkingRecords, letters: CriteriaLetters): r
 	];
 }
 
-export type MarkInput = InputOf<"points" | "comment" | "cell">;
-
 function toPointsValue(
 	{ target, points, ticks, basis }: InputOf<"points">,
 	letters: CriteriaLetters,
@@ -122,8 +121,6 @@ export function toMarkValue(inputs: readonly MarkInput[], letters: CriteriaLette
 		...(points && toPointsValue(points, letters)),
 	};
 }
-
-type CriterionInput = InputOf<"criterionWording" | "criterionPoints">;
 
 /** @param inputs all inputs of one criterion */
 export function toCriterionDecisions(inputs: readonly CriterionInput[], letters: CriteriaLetters): readonly Decision[] {

@@ -1,4 +1,7 @@
-/** Merges the marks, rules and class list of an opened file with those of this computer, subject by subject. Pure. */
+/**
+ * Merges the marks, rules and class list of an opened file with those of this computer, subject by subject. See
+ * docs/development/merge-marks.md. Pure.
+ */
 import { required } from "../../../shared/errors.ts";
 import type { AssignmentKey } from "../../assignment/assignment.ts";
 import { findLaterSide, type Side, type Sides } from "../../assignment/replaced-values.ts";
@@ -14,18 +17,10 @@ import {
 	replaceChanges,
 	trackedValueOf,
 } from "./input-history.ts";
-import { CriteriaLetters, listInputs, type MarkInput, toCriterionDecisions, toMarkValue } from "./local-input.ts";
+import { CriteriaLetters, listInputs, toCriterionDecisions, toMarkValue } from "./local-input.ts";
 import { differenceId, type MergeChoices, winnerOf } from "./merge-review.ts";
-import {
-	type InputOf,
-	isEmptyInput,
-	meansSame,
-	type SharedChange,
-	type SharedDecision,
-	type SharedInput,
-	valueOfInput,
-	withdrawInput,
-} from "./shared-marks.ts";
+import { isEmptyInput, meansSame, valueOfInput, withdrawInput, answerOf, criterionOf, isCriterionInput, isDecision, isMarkInput } from "./input-kinds.ts";
+import { type InputOf, type SharedChange, type SharedInput } from "./shared-marks.ts";
 
 export interface OwnMarks {
 	readonly key: AssignmentKey;
@@ -120,26 +115,15 @@ function effectiveRosterOf(changes: Changes): Roster | null {
 	return roster ?? (inherited.list && rosterOf(inherited.list.students));
 }
 
-const isDecision = (input: SharedInput): input is SharedDecision =>
-	!("target" in input || "id" in input || ["classList", "courseList", "courseLateRule"].includes(input.kind));
-
-const answerOf = ({ target }: Pick<MarkInput, "target">): string => `${target.attempt} ${target.question}`;
-
 function toUpdate({ mine, merged }: Record<"mine" | "merged", Changes>, letters: CriteriaLetters): MarksUpdate {
 	const inputs = [...merged.values()].map(({ input }) => input);
 	const isNew = ([subject, { input }]: readonly [string, SharedChange]): boolean =>
 		valueOfInput(mine.get(subject)?.input) !== valueOfInput(input) || (input.kind === "points" && !mine.has(subject));
 	const changed = new Set([...merged].filter(isNew).map(([, { input }]) => input));
 	const hasChange = (group: readonly SharedInput[]): boolean => group.some((input) => changed.has(input));
-	const byCriterion = Map.groupBy(
-		inputs.filter((input) => "id" in input),
-		({ question, id }) => `${question} ${id}`,
-	);
+	const byCriterion = Map.groupBy(inputs.filter(isCriterionInput), criterionOf);
 	const criteria = [...byCriterion.values()].filter(hasChange).flatMap((group) => toCriterionDecisions(group, letters));
-	const byAnswer = Map.groupBy(
-		inputs.filter((input) => "target" in input),
-		answerOf,
-	);
+	const byAnswer = Map.groupBy(inputs.filter(isMarkInput), answerOf);
 	const marks = [...byAnswer.values()]
 		.filter(hasChange)
 		.map((group) => ({ target: required(group[0], "an input").target, value: toMarkValue(group, letters) }));

@@ -3,7 +3,6 @@
  * points for one answer, with the ids of the values that it replaces. Criteria have ids here, because their letters
  * differ between computers. Pure.
  */
-import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
 import { contentId } from "../../lesson/editions/history.ts";
 import { type Decision, decision, inheritedClass, markEdit, markingLimits, markValue, roster } from "../records.ts";
@@ -63,99 +62,3 @@ export const sharedChanges = list(
 	z.strictObject({ input: z.union([otherInput, sharedDecision]), replaces: list(contentId, replacedMax) }),
 	changesMax,
 ) as unknown as z.ZodType<readonly SharedChange[]>;
-
-/** Two inputs with one subject are about the same thing. */
-export function subjectOf(input: SharedInput): string {
-	if (input.kind === "cell") return `cell ${input.target.attempt} ${input.target.question} ${input.column}`;
-	if ("target" in input) return `${input.kind} ${input.target.attempt} ${input.target.question}`;
-	if ("student" in input) return `${input.kind} ${input.student.id}`;
-	if ("id" in input) return `${input.kind} ${input.question} ${input.id}`;
-	if (input.kind === "authors") return `authors ${input.attempt}`;
-	if (input.kind === "partners") return `partners ${input.students.map(({ id }) => id).toSorted()}`;
-	return input.kind;
-}
-
-/** Null if the teacher has entered nothing, or has taken it back. */
-function meaningOf(input: SharedInput): unknown {
-	switch (input.kind) {
-		case "points":
-			return input.points === null && input.ticks === undefined ? null : [input.points, input.ticks ?? null];
-		case "comment":
-			return input.comment || null;
-		case "cell":
-			return input.cell || null;
-		case "criterionWording":
-			return input.text === "" && !input.isAdded ? null : input.text;
-		case "criterionPoints":
-			return input.points === null ? null : [input.points, input.pointsMax];
-		case "classList":
-			return input.roster;
-		case "courseList":
-			return input.list?.students ?? null;
-		case "courseLateRule":
-			return input.lateRule?.rule ?? null;
-		case "attemptRule":
-			return input.rule === "best" ? null : input.rule;
-		case "latePenalty":
-			return input.penalty;
-		case "gracePeriod":
-			return input.minutes || null;
-		case "missingWork":
-			return input.getsZero || null;
-		case "anonymity":
-			return input.isOn || null;
-		case "answerRelease":
-			return input.isReleased;
-		case "replacedFiles":
-			return input.areCounted || null;
-		case "extension":
-		case "daysLate":
-			return input.days;
-		case "total":
-			return input.points;
-		case "authors":
-			return input.students?.map(({ id }) => id).toSorted() ?? null;
-		case "partners":
-			return input.isAccepted;
-	}
-}
-
-const noValue = "null";
-export const isEmptyInput = (input: SharedInput): boolean => meaningOf(input) === null;
-
-/** Equal but for the automatic result that the teacher saw. */
-export const meansSame = (one: SharedInput, other: SharedInput): boolean =>
-	canonicalJson(meaningOf(one)) === canonicalJson(meaningOf(other));
-
-/** Includes the basis, so that a colleague need not repeat a review. */
-export function valueOfInput(input: SharedInput | undefined): string {
-	if (input === undefined || isEmptyInput(input)) return noValue;
-	return canonicalJson([meaningOf(input), "basis" in input ? (input.basis ?? null) : null]);
-}
-
-const emptyFields = {
-	points: { points: null, ticks: undefined, basis: undefined },
-	comment: { comment: "" },
-	cell: { cell: "" },
-	criterionWording: { text: "" },
-	criterionPoints: { points: null },
-	classList: { roster: null },
-	courseList: { list: null },
-	courseLateRule: { lateRule: null },
-	attemptRule: { rule: "best" },
-	latePenalty: { penalty: null },
-	gracePeriod: { minutes: 0 },
-	missingWork: { getsZero: false },
-	anonymity: { isOn: false },
-	answerRelease: { isReleased: null },
-	replacedFiles: { areCounted: false },
-	extension: { days: null },
-	daysLate: { days: null },
-	total: { points: null },
-	authors: { students: null },
-	// A decision about partners can only be reversed.
-	partners: {},
-} as const satisfies { readonly [Kind in SharedInput["kind"]]: Partial<InputOf<Kind>> };
-
-export const withdrawInput = (input: SharedInput): SharedInput =>
-	({ ...input, ...emptyFields[input.kind] }) as SharedInput;

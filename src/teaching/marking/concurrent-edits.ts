@@ -1,6 +1,6 @@
 /**
  * Three-way merge of a teacher's mark (points, ticks, comment and cells of custom spreadsheet columns) that two writers edited
- * concurrently. Pure.
+ * concurrently in one marking folder. The folder `merge` merges another computer's marks. Pure.
  */
 import { areSameTicks, formatTicks, selectTicks } from "./criteria.ts";
 import { givesPoints, type MarkEdit, type MarkValue } from "./records.ts";
@@ -10,7 +10,7 @@ const separator = " / ";
 /**
  * On a conflict, joins both texts with the separator. A later edit by the same editor replaces only that editor's part.
  */
-function mergeText(current: string, { before, after }: { readonly before: string; readonly after: string }): string {
+function keepBothTexts(current: string, { before, after }: { readonly before: string; readonly after: string }): string {
 	if (current === before) return after;
 	if (after === before || current.endsWith(`${separator}${after}`)) return current;
 	if (after.includes(current)) return after;
@@ -37,11 +37,11 @@ export function mergeEdit(
 	{ before, after }: Omit<MarkEdit, "target">,
 ): { readonly value: MarkValue; readonly conflicts: readonly string[] } {
 	const points = after.points === before.points ? current.points : after.points;
-	const comment = mergeText(current.comment, { before: before.comment, after: after.comment });
+	const comment = keepBothTexts(current.comment, { before: before.comment, after: after.comment });
 	const extra = [...new Set([...current.extra, ...after.extra].map(({ column }) => column))]
 		.map((column) => ({
 			column,
-			cell: mergeText(extraCell(current, column), {
+			cell: keepBothTexts(extraCell(current, column), {
 				before: extraCell(before, column),
 				after: extraCell(after, column),
 			}),
