@@ -3,6 +3,9 @@
 import { expect, test } from "vitest";
 import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
+import { engineVersion } from "../../src/core/event-log.ts";
+import { changedParts } from "../../src/main/run/parts.ts";
+import { registry } from "../../src/os/registry.ts";
 import { attachFiles, withoutFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan } from "../support/runs/lab-run.ts";
 import { withNode } from "./program-run.ts";
@@ -43,4 +46,15 @@ test("only a lab with Python names the fourth sandbox, and an earlier lab with P
 	const texts = [lab, withBody(lab, ""), earlierPythonLab];
 	expect(texts.map((text) => versionIn(attachFiles(text, program)))).toEqual([4, 4, 3]);
 	expect(versionIn(withBody(lab, ""))).toBe(3);
+});
+
+test.each([
+	["main.js", 2, [{ part: "sandbox", recorded: 2, present: 3 }]],
+	["main.js", 3, []],
+	["main.js", 4, []],
+	["main.py", 3, [{ part: "sandbox", recorded: 3, present: 4 }]],
+])("a session of %s in sandbox %i has the changed parts %j", (entry, sandboxVersion, changed) => {
+	const programs = [{ entry, sandboxVersion, modules: [] }];
+	const plan = { ...labPlan("test", {}, withBody(lab, "")), programs };
+	expect(changedParts({ header: { engineVersion, serviceVersions: {} }, plan }, registry)).toEqual(changed);
 });

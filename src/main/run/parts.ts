@@ -11,13 +11,15 @@ import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { sandboxVersionOf } from "../../shared/program/sandbox-version.ts";
 import type { SessionHeader } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 
 export const kernelPart = "kernel";
+export const sandboxPart = "sandbox";
 
 export interface ChangedPart {
-	/** `kernel`, or the name of a service. */
+	/** `kernel`, `sandbox`, or the name of a service. */
 	readonly part: string;
 	/** Version stored in the session. */
 	readonly recorded: number;
@@ -55,7 +57,7 @@ interface VersionedRun {
 	readonly plan: Plan;
 }
 
-/** The kernel first, then services by name. Empty if the run can be reproduced exactly. */
+/** The kernel, the sandbox, then services by name. Empty if the run can be reproduced exactly. */
 export function changedParts({ header, plan }: VersionedRun, registry: ServiceRegistry): readonly ChangedPart[] {
 	const recordedVersions = new Map(Object.entries(header.serviceVersions));
 	const kernel = { part: kernelPart, recorded: header.engineVersion, present: engineVersion };
@@ -64,11 +66,16 @@ export function changedParts({ header, plan }: VersionedRun, registry: ServiceRe
 		recorded: recordedVersions.get(part) ?? 1,
 		present,
 	}));
-	return [kernel, ...services].filter(({ recorded, present }) => recorded !== present);
+	const sandbox = (plan.programs ?? [])
+		.map(({ entry, sandboxVersion = 1 }) => ({ part: sandboxPart, recorded: sandboxVersion, present: sandboxVersionOf(entry) }))
+		.find(({ recorded, present }) => recorded < present);
+	return [kernel, sandbox ?? [], services].flat().filter(({ recorded, present }) => recorded !== present);
 }
 
-export const describePart = ({ part }: ChangedPart): string =>
-	part === kernelPart ? "the simulator" : `the service ${part}`;
+export function describePart({ part }: ChangedPart): string {
+	if (part === sandboxPart) return "the sandbox";
+	return part === kernelPart ? "the simulator" : `the service ${part}`;
+}
 
 /** Names of the changed parts for messages, including a newer lab format. */
 export function changedPartNames(session: Session, registry: ServiceRegistry): readonly string[] {

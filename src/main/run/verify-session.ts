@@ -17,7 +17,8 @@ import { ClusterClient } from "../simulation/cluster-client.ts";
 import type { ExecutorOptions } from "../simulation/cluster-protocol.ts";
 import { watchInlineHandlers } from "../simulation/inline-watchdog.ts";
 import { externalCommands } from "./external-commands.ts";
-import { changedParts, hasCheckRuleChanged, kernelPart } from "./parts.ts";
+import { programService } from "../../shared/program/program.ts";
+import { changedParts, hasCheckRuleChanged, kernelPart, sandboxPart } from "./parts.ts";
 
 /** A mismatch between the file (`recorded`) and the re-execution (`repeated`). Null means no event. */
 export interface EventDifference {
@@ -98,6 +99,7 @@ function determineCoverage(session: Session, registry: ServiceRegistry): Coverag
 	const changed = new Set(changedParts(session, registry).map(({ part }) => part));
 	if (unknownFields.length > 0) return { obstacle: "later" };
 	if (changed.has(kernelPart)) return { obstacle: "kernel" };
+	if (changed.has(sandboxPart)) changed.add(programService);
 	const leftOut = plan.nodes.flatMap(({ services }, node) =>
 		services.some(({ service }) => changed.has(service)) ? [node] : [],
 	);

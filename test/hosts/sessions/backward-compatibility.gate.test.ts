@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { exportFormats, exportSession } from "../../../src/main/export/export.ts";
-import { changedParts } from "../../../src/main/run/parts.ts";
+import { changedParts, sandboxPart } from "../../../src/main/run/parts.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { registry } from "../../../src/os/registry.ts";
@@ -105,7 +105,8 @@ describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix 
 		);
 		for (const { file, run = 1, result } of results) {
 			const session = openSession(file, { run: run - 1 });
-			const isUnchanged = changedParts(session, registry).length === 0;
+			// No sample reaches a limit of its sandbox, so each repeats in today's.
+			const isUnchanged = changedParts(session, registry).every(({ part }) => part === sandboxPart);
 			session.close();
 			expect(result, `${file} ${run}`).toMatch(isUnchanged ? /^same$/ : /^(same|partly|nothing)$/);
 		}
