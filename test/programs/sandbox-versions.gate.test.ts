@@ -1,9 +1,9 @@
 /** Assignments and sessions embed a lab's text, which can name an earlier sandbox. Its programs run in today's. */
 
 import { expect, test } from "vitest";
+import { engineVersion } from "../../src/core/event-log.ts";
 import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
-import { engineVersion } from "../../src/core/event-log.ts";
 import { changedParts } from "../../src/main/run/parts.ts";
 import { registry } from "../../src/os/registry.ts";
 import { attachFiles, withoutFiles } from "../../src/shared/program/attached-files.ts";

@@ -67,7 +67,11 @@ export function changedParts({ header, plan }: VersionedRun, registry: ServiceRe
 		present,
 	}));
 	const sandbox = (plan.programs ?? [])
-		.map(({ entry, sandboxVersion = 1 }) => ({ part: sandboxPart, recorded: sandboxVersion, present: sandboxVersionOf(entry) }))
+		.map(({ entry, sandboxVersion = 1 }) => ({
+			part: sandboxPart,
+			recorded: sandboxVersion,
+			present: sandboxVersionOf(entry),
+		}))
 		.find(({ recorded, present }) => recorded < present);
 	return [kernel, sandbox ?? [], services].flat().filter(({ recorded, present }) => recorded !== present);
 }

@@ -10,6 +10,7 @@ import { differingResults, readStoredResult } from "../../shared/check/result.ts
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, RecordBuffer, recordLengthWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { programService } from "../../shared/program/program.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { formatTimestamp } from "../../shared/time-text.ts";
 import type { Session } from "../session-store/reader.ts";
@@ -17,7 +18,6 @@ import { ClusterClient } from "../simulation/cluster-client.ts";
 import type { ExecutorOptions } from "../simulation/cluster-protocol.ts";
 import { watchInlineHandlers } from "../simulation/inline-watchdog.ts";
 import { externalCommands } from "./external-commands.ts";
-import { programService } from "../../shared/program/program.ts";
 import { changedParts, hasCheckRuleChanged, kernelPart, sandboxPart } from "./parts.ts";
 
 /** A mismatch between the file (`recorded`) and the re-execution (`repeated`). Null means no event. */

@@ -10,7 +10,10 @@ const separator = " / ";
 /**
  * On a conflict, joins both texts with the separator. A later edit by the same editor replaces only that editor's part.
  */
-function keepBothTexts(current: string, { before, after }: { readonly before: string; readonly after: string }): string {
+function keepBothTexts(
+	current: string,
+	{ before, after }: { readonly before: string; readonly after: string },
+): string {
 	if (current === before) return after;
 	if (after === before || current.endsWith(`${separator}${after}`)) return current;
 	if (after.includes(current)) return after;

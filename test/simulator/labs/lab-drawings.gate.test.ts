@@ -182,8 +182,7 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 			const exported = layOutForExport(plan, outlineLab(plan, captionsByName), { offSpares: [] });
 			expect(layoutProblems(withoutHiddenEdges(exported))).toEqual([]);
 			const isOmitted = (vertex: number): boolean =>
-				(exported.vertices[vertex]?.item.kind ?? "summary") === "summary" &&
-				!exported.racks?.machines.has(vertex);
+				(exported.vertices[vertex]?.item.kind ?? "summary") === "summary" && !exported.racks?.machines.has(vertex);
 			expect([...exported.vertices.keys()].filter(isOmitted)).toEqual([...findUnusedNodes(plan)]);
 		});
 	},

@@ -91,7 +91,11 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 }
 
 /** The idle lanes of a sender that spreads its requests over most of its equal receivers. */
-function starvedRequests({ outline, laneOf }: TopologyLayout, scene: TopologyScene, flows: readonly DrawnFlow[]): Request[] {
+function starvedRequests(
+	{ outline, laneOf }: TopologyLayout,
+	scene: TopologyScene,
+	flows: readonly DrawnFlow[],
+): Request[] {
 	const counts = new Map(flows.filter((flow) => !isFading(flow)).map(({ lane, count }) => [lane, count]));
 	const lanes = (outline?.calls ?? []).flatMap(({ from, to }) => {
 		const [sender, otherSender] = from;

@@ -139,7 +139,7 @@ export function openLanes(layout: TopologyLayout, scene: TopologyScene): readonl
 	const isOpen = (route: NodeRoute): boolean =>
 		route.links.every((link) => links[link]?.state === "up" || links[link]?.state === "changed") &&
 		(!sideOf.has(route.from) || !sideOf.has(route.to) || sideOf.get(route.from) === sideOf.get(route.to));
-	const lanes = isQuiet ? [] : (layout.idleLanes);
+	const lanes = isQuiet ? [] : layout.idleLanes;
 	return lanes.filter((lane) => lane.routes.some(isOpen) && !switched.has(lane));
 }
 
@@ -175,9 +175,7 @@ export function sceneForLayout(layout: TopologyLayout, scene: TopologyScene): To
 		const kind = vertices[node]?.item.kind;
 		const loadRatio = (kind === "summary" && layout.kind === "flows") || kind === "grid" ? look.loadRatio : null;
 		// A stub has no room for a label.
-		const stubFaults = linksOf(node).flatMap((link) =>
-			innerLinks.has(link) ? stubFaultOf(scene.links[link]) : [],
-		);
+		const stubFaults = linksOf(node).flatMap((link) => (innerLinks.has(link) ? stubFaultOf(scene.links[link]) : []));
 		return {
 			...look,
 			...(stubFaults.length > 0 && { faults: [...stubFaults, ...(look.faults ?? [])] }),

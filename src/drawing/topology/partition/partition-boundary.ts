@@ -54,12 +54,13 @@ interface Vertex extends Point {
 }
 
 /** The part of a layout that the walls depend on. */
-type Drawing = FramesAndLanes & LayoutKind & {
-	readonly size: Size;
-	readonly items: readonly PlacedItem[];
-	readonly vertices: readonly (Vertex | undefined)[];
-	readonly edges: readonly { readonly points: readonly Point[] }[];
-};
+type Drawing = FramesAndLanes &
+	LayoutKind & {
+		readonly size: Size;
+		readonly items: readonly PlacedItem[];
+		readonly vertices: readonly (Vertex | undefined)[];
+		readonly edges: readonly { readonly points: readonly Point[] }[];
+	};
 
 const labelSize: Size = { width: 112, height: 30 };
 export const letterRadiusPx = 10;
@@ -88,7 +89,10 @@ function occupantOf(vertex: number, { x, y, radius, label, item }: Vertex, group
 }
 
 /** A wall goes round a group of nodes as a whole, unless the partition splits it. */
-function occupantsOf({ kind, items, vertices, frames: allFrames }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
+function occupantsOf(
+	{ kind, items, vertices, frames: allFrames }: Drawing,
+	groupOf: readonly number[],
+): readonly Occupant[] {
 	const frames = allFrames.flatMap(({ nodes, box }): Occupant[] => {
 		const [group = noGroup, other] = new Set(nodes.map((node) => groupOf[node]));
 		return other === undefined ? [{ group, vertices: nodes, body: cornersOf(box), label: undefined }] : [];

@@ -15,7 +15,13 @@ import { bareItem } from "../flow-layout/cards.ts";
 import { boundsOf, moveItem } from "../flow-layout/pieces.ts";
 import type { Frame } from "../flow-view.ts";
 import { displayName, groupGrid, groupPaddingPx, lineHeight, notePx, type SizeContext } from "../item-sizes.ts";
-import { createLayout, type Geometry, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
+import {
+	createLayout,
+	type Geometry,
+	type PlacedVertex,
+	placeVerticesAndLinks,
+	type TopologyLayout,
+} from "../topology-layout.ts";
 import { buildModel, globOf, homesOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { arrangeRacks, cellHitBox, formsOf, gridSizeMin, placeRacks, type RackContent } from "./rack-grid.ts";

@@ -26,9 +26,7 @@ export function describeRacks({ racks: view, frames }: TopologyLayout, scene: To
 	);
 	const contents =
 		view.form === "cells"
-			? view.racks.map(
-					(rack, index) => `${frames[index]?.group.title}: ${labels.tasks(countTasks(rack, scene))[0]}`,
-				)
+			? view.racks.map((rack, index) => `${frames[index]?.group.title}: ${labels.tasks(countTasks(rack, scene))[0]}`)
 			: machines.map(({ tasks, copies }) => [...tasks, ...copies].map(({ description }) => description).join("; "));
 	return [
 		...(file === undefined ? [] : [[`${file.name} ${file.extent}`, ...file.note.texts.slice(0, 1)].join(", ")]),

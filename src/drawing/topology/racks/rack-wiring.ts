@@ -22,7 +22,10 @@ export interface WiringSource {
 	readonly nodeVertices: TopologyLayout["vertices"];
 }
 
-type Wiring = Pick<TopologyLayout, "items" | "vertices" | "edges" | "routeOf" | "hiddenEdges" | "innerLinks" | "laneOf">;
+type Wiring = Pick<
+	TopologyLayout,
+	"items" | "vertices" | "edges" | "routeOf" | "hiddenEdges" | "innerLinks" | "laneOf"
+>;
 
 const switchSize = { width: 16, height: 16 };
 const switchPitchPx = 56;
@@ -101,8 +104,8 @@ export function wireRacks(source: WiringSource): Wiring {
 		vertices,
 		edges,
 		routeOf: (link) => routes.get(link) ?? [],
-			hiddenEdges: new Set(edges.keys()),
-			innerLinks: new Set(plan.links.flatMap(({ a, b }, link) => (isStub(a, b) || isStub(b, a) ? [link] : []))),
+		hiddenEdges: new Set(edges.keys()),
+		innerLinks: new Set(plan.links.flatMap(({ a, b }, link) => (isStub(a, b) || isStub(b, a) ? [link] : []))),
 		laneOf,
 	};
 }

@@ -7,8 +7,8 @@
 import { randomBytes } from "node:crypto";
 import { type Infer, z } from "../../../shared/encoding/schema.ts";
 import { applicationIds } from "../../../shared/text/file-kind.ts";
-import { extendIndex } from "../../../teaching/marking/criteria.ts";
 import { mergeEdit } from "../../../teaching/marking/concurrent-edits.ts";
+import { extendIndex } from "../../../teaching/marking/criteria.ts";
 import { type SharedChange, sharedChanges } from "../../../teaching/marking/merge/shared-marks.ts";
 import {
 	type CriteriaIndex,

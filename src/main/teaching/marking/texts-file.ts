@@ -7,8 +7,8 @@ import { existsSync, statSync } from "node:fs";
 import { QuorateError } from "../../../shared/errors.ts";
 import { type Attempt, type Mark, toMarkTarget } from "../../../teaching/marking/attempts.ts";
 import type { ClassResults } from "../../../teaching/marking/class-results.ts";
-import { formatCriterionPoints, formatTicks, parseTicks } from "../../../teaching/marking/criteria.ts";
 import { extraCell } from "../../../teaching/marking/concurrent-edits.ts";
+import { formatCriterionPoints, formatTicks, parseTicks } from "../../../teaching/marking/criteria.ts";
 import { compareText } from "../../../teaching/marking/names.ts";
 import { isBlank, normaliseHeading, type Row } from "../../../teaching/marking/platform-tables.ts";
 import {

@@ -7,10 +7,10 @@ import { type ClassResults, deriveClassResults, studentLabel } from "../class-re
 import { groupOf, type MarkingRecords, type MarkTarget, type Student, type TotalChange } from "../records.ts";
 import { describeLateRule, noLateRule } from "../rules.ts";
 import { contentHashOf } from "../uploads.ts";
+import { isEmptyInput, isMarkInput } from "./input-kinds.ts";
 import type { InputDifference } from "./merge-marks.ts";
 import type { Difference } from "./merge-review.ts";
-import { isEmptyInput, isMarkInput } from "./input-kinds.ts";
-import { type InputOf, type SharedInput } from "./shared-marks.ts";
+import type { InputOf, SharedInput } from "./shared-marks.ts";
 
 const answerCharsMax = 1_000;
 const listedNamesMax = 8;
@@ -209,7 +209,9 @@ export class MarksComparison {
 
 	/** The number of hand-ins that have marks in these inputs, and are not on this computer. */
 	countWaiting(inputs: readonly SharedInput[]): number {
-		const attempts = inputs.flatMap((input) => (isMarkInput(input) && !isEmptyInput(input) ? input.target.attempt : []));
+		const attempts = inputs.flatMap((input) =>
+			isMarkInput(input) && !isEmptyInput(input) ? input.target.attempt : [],
+		);
 		return new Set(attempts.filter((attempt) => this.#findAttempt(attempt) === undefined)).size;
 	}
 }

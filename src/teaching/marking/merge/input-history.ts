@@ -8,8 +8,8 @@ import { deriveClassResults } from "../class-results.ts";
 import { createSuccessorFinder } from "../list-change.ts";
 import { type Decision, type MarkingRecords, mapStudents, type Student } from "../records.ts";
 import { contentHashOf } from "../uploads.ts";
-import { isEmptyInput, subjectOf, valueOfInput, withdrawInput, isMarkInput } from "./input-kinds.ts";
-import { type SharedChange, type SharedInput } from "./shared-marks.ts";
+import { isEmptyInput, isMarkInput, subjectOf, valueOfInput, withdrawInput } from "./input-kinds.ts";
+import type { SharedChange, SharedInput } from "./shared-marks.ts";
 
 /** By subject. */
 export type Changes = ReadonlyMap<string, SharedChange>;

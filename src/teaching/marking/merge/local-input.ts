@@ -12,7 +12,7 @@ import {
 	markingLimits,
 	type TeacherMark,
 } from "../records.ts";
-import { type CriterionInput, type MarkInput } from "./input-kinds.ts";
+import type { CriterionInput, MarkInput } from "./input-kinds.ts";
 import { type InputOf, isSharedDecision, type SharedInput } from "./shared-marks.ts";
 
 /** Stands for a tick whose criterion the question does not have. Such a mark gives no points on any computer. */

@@ -17,10 +17,20 @@ import {
 	replaceChanges,
 	trackedValueOf,
 } from "./input-history.ts";
+import {
+	answerOf,
+	criterionOf,
+	isCriterionInput,
+	isDecision,
+	isEmptyInput,
+	isMarkInput,
+	meansSame,
+	valueOfInput,
+	withdrawInput,
+} from "./input-kinds.ts";
 import { CriteriaLetters, listInputs, toCriterionDecisions, toMarkValue } from "./local-input.ts";
 import { differenceId, type MergeChoices, winnerOf } from "./merge-review.ts";
-import { isEmptyInput, meansSame, valueOfInput, withdrawInput, answerOf, criterionOf, isCriterionInput, isDecision, isMarkInput } from "./input-kinds.ts";
-import { type InputOf, type SharedChange, type SharedInput } from "./shared-marks.ts";
+import type { InputOf, SharedChange, SharedInput } from "./shared-marks.ts";
 
 export interface OwnMarks {
 	readonly key: AssignmentKey;
