@@ -76,7 +76,7 @@ export function changedParts({ header, plan }: VersionedRun, registry: ServiceRe
 	return [kernel, sandbox ?? [], services].flat().filter(({ recorded, present }) => recorded !== present);
 }
 
-export function describePart({ part }: ChangedPart): string {
+function describePart({ part }: ChangedPart): string {
 	if (part === sandboxPart) return "the sandbox";
 	return part === kernelPart ? "the simulator" : `the service ${part}`;
 }

@@ -118,8 +118,14 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 			expect(mark(path, key, createEditedLabSimulator(increaseLatency))).toEqual({ ...mark(path, key), flags: [] });
 		});
 
-	test("gets the same marks and no flag if a new version of a service produces the same events", () => {
-		expect(withChangedEchoService("same", () => mark(path, key))).toEqual({ ...mark(path, key), flags: [] });
+	test("gets the same marks if a new version of a service repeats its runs, but a try has unrecorded ones", () => {
+		const { flags, questions } = withChangedEchoService("same", () => mark(path, key));
+		const waiting = { state: "toMark", points: null, hasVersionMismatch: true };
+		const reason = "Mark kinds/far yourself, because this may differ in your Quorate: the service echo.";
+		expect(flags).toEqual([{ kind: "version", reason }]);
+		expect(questions).toEqual(
+			mark(path, key).questions.map((each) => (each.question === "far" ? { ...each, ...waiting } : each)),
+		);
 	});
 
 	test("keeps the marks of questions that do not depend on the run if a new version of a service produces different events", () => {

@@ -19,7 +19,7 @@ test.each<[string, (text: string) => string]>([
 	["is empty", () => "\n"],
 	["is not a progress file", () => "null"],
 	["is incomplete or damaged.", (text) => text.slice(0, 200)],
-	["has progress format 8", (text) => text.replace('"version": 2', '"version": 8')],
+	["has progress format 8", (text) => text.replace('"version": 7', '"version": 8')],
 	["is damaged at lessons.0.entries.0.action.text", (text) => text.replace('"first"', "1")],
 	["is damaged at id", (text) => text.replace('"ada"', '"a/b"')],
 	["more than 20,000 items", (text) => withLessons(text, Array(20_001).fill(0))],
@@ -39,7 +39,7 @@ test.each<[string, (text: string) => string]>([
 	expect(computer.store.list()).toEqual([]);
 });
 
-test("a file of format 4 opens with its repeated lesson and its other lesson, and is written as it was", () => {
+test("a file of format 4 opens with its repeated lesson and its other lesson, and is written whole", () => {
 	const text = readFileSync(
 		new URL("../../fixtures/progress/format-4/repeated.progress.json", import.meta.url),
 		"utf8",
@@ -49,5 +49,6 @@ test("a file of format 4 opens with its repeated lesson and its other lesson, an
 		{ lesson: "commit", step: 1, isDone: true },
 		{ lesson: "raft", step: 2, isDone: false },
 	]);
-	expect(JSON.parse(new TextDecoder().decode(computer.transfer.exportFile("ada")))).toEqual(JSON.parse(text));
+	const written = JSON.parse(new TextDecoder().decode(computer.transfer.exportFile("ada")));
+	expect(written).toEqual({ ...JSON.parse(text), version: 7 });
 });

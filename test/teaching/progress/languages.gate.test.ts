@@ -29,7 +29,7 @@ test("much typing and testing in Python replaces neither the JavaScript code nor
 	expect(work?.tests).toContainEqual(passed);
 });
 
-test("a file of format 5 opens with the code in both languages, and is written as it was", () => {
+test("a file of format 5 opens with the code in both languages, and is written whole", () => {
 	const text = readFileSync(
 		new URL("../../fixtures/progress/format-5/languages.progress.json", import.meta.url),
 		"utf8",
@@ -40,7 +40,8 @@ test("a file of format 5 opens with the code in both languages, and is written a
 		language: "python",
 		codeVersions: { javascript: ["// in JavaScript\n"], python: ["# in Python\n"] },
 	});
-	expect(JSON.parse(new TextDecoder().decode(computer.transfer.exportFile("ada")))).toEqual(JSON.parse(text));
+	const written = JSON.parse(new TextDecoder().decode(computer.transfer.exportFile("ada")));
+	expect(written).toEqual({ ...JSON.parse(text), version: 7 });
 });
 
 test("each language has its own copy for other editors, with its own support files", async () => {

@@ -6,7 +6,7 @@ import { readLessonWithHistory } from "../../../src/main/teaching/lesson-catalog
 import { resolveWork } from "../../../src/teaching/lesson/editions/resolve-work.ts";
 import { Computer } from "./fixtures.ts";
 
-test("a file of format 6 opens with its step and answer, and is written as it was", () => {
+test("a file of format 6 opens with its step and answer, and is written whole", () => {
 	const text = readFileSync(new URL("../../fixtures/progress/format-6/stamps.progress.json", import.meta.url), "utf8");
 	const computer = new Computer();
 	computer.import(text);
@@ -17,5 +17,6 @@ test("a file of format 6 opens with its step and answer, and is written as it wa
 		[],
 		[{ chosen: [1], text: "" }],
 	]);
-	expect(JSON.parse(new TextDecoder().decode(computer.transfer.exportFile("ada")))).toEqual(JSON.parse(text));
+	const written = JSON.parse(new TextDecoder().decode(computer.transfer.exportFile("ada")));
+	expect(written).toEqual({ ...JSON.parse(text), version: 7 });
 });

@@ -22,7 +22,7 @@ import type { Lesson } from "../../../teaching/lesson/lesson.ts";
 import type { RunPoint } from "../../../teaching/lesson/progress/simulation.ts";
 import { tryInput } from "../../../teaching/lesson/progress/tasks.ts";
 import { conditionParts, isExpression } from "../../../teaching/lesson/text/expression-syntax.ts";
-import { changedInvariants, changedParts, describePart, type KnownVersions, raisedVersions } from "../../run/parts.ts";
+import { changedInvariants, changedParts, type KnownVersions, raisedVersions } from "../../run/parts.ts";
 import type { HandInLog, HandInSource } from "./hand-in-logs.ts";
 import type { VerifyContext } from "./hand-in-runs.ts";
 
@@ -54,9 +54,10 @@ interface DecidingRun {
 
 /** @returns phrases such as `the check db.noLostWrite` */
 function describeChanges(header: KnownVersions, { plan, expressions, isRecorded }: DecidingRun): readonly string[] {
+	const services = isRecorded ? [] : changedParts({ header, plan }, registry).filter(({ part }) => registry.has(part));
 	return [
 		...changedInvariants({ header, plan }, expressions, registry).map((name) => `the check ${name}`),
-		...(isRecorded ? [] : changedParts({ header, plan }, registry).map(describePart)),
+		...services.map(({ part }) => `the service ${part}`),
 	];
 }
 
