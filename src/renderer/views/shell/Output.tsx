@@ -1,6 +1,7 @@
 /** The output of a line. The lines of a traceback that name the user's own files lead to the editor. */
 import { FilePen } from "lucide-react";
 import { createContext, type ReactNode, useContext } from "react";
+import { withoutOverrides } from "../../../drawing/text/direction.ts";
 import { findOrigin, type SourcePlace, splitAtPlaces } from "../../../os/shell/view/traceback.ts";
 import { fileStrings } from "./strings.ts";
 
@@ -9,8 +10,10 @@ export const OpenPlaceContext = createContext<((place: SourcePlace) => void) | n
 
 export function Output({ text }: { readonly text: string }): ReactNode {
 	const openPlace = useContext(OpenPlaceContext);
-	if (openPlace === null) return text;
-	return splitAtPlaces(text).map(({ text: part, start, place }) =>
+	// Only the children of an element pass through the JSX runtime, which drops bidirectional overrides.
+	const shown = withoutOverrides(text);
+	if (openPlace === null) return shown;
+	return splitAtPlaces(shown).map(({ text: part, start, place }) =>
 		place === null ? (
 			part
 		) : (
