@@ -29,7 +29,7 @@ export function addAssignmentCommands({ program, terminal, finish }: CommandCont
 			[],
 		)
 		.option("--deadline <time>", 'shown to students, such as "2027-01-15 23:59" or "2027-01-15 23:59 +01:00"')
-		.option("--no-solvers", "turn off Find a failure, sweeps and the search for causes in the students' window")
+		.option("--no-solvers", "turn off Find a failure, Measure, sweeps and the search for causes for students")
 		.option("--language <name>", "allow only javascript or only python in exercises (default: what each one allows)")
 		.option("--out <folder>", "folder for the two files", ".")
 		.option("--force", "replace existing files, and keep them as backups")
