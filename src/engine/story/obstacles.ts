@@ -3,6 +3,11 @@ import type { DecodedEvent } from "../../shared/events/event-record.ts";
 import type { FaultPeriod } from "../../shared/health/health.ts";
 import { Reachability } from "../../shared/narration/reachability.ts";
 import { type Story, type StoryArrow, storyLimits } from "../../shared/story/story.ts";
+import type { Wait } from "../../shared/story/storyteller.ts";
+import { findFaultRequest } from "../faults/scenario-faults.ts";
+import { parseLoggedRule } from "../../shared/command/logged-command.ts";
+import type { ScheduledCommand } from "../../shared/plan/plan.ts";
+import type { RunContext } from "./request-choice.ts";
 import type { RunReading } from "./run-reading.ts";
 
 function isStopped(arrow: StoryArrow, events: readonly DecodedEvent[], { plan }: RunReading): boolean {
@@ -33,8 +38,38 @@ function obstaclesOf(arrow: StoryArrow, storyUs: number, reading: RunReading): r
 	});
 }
 
-export function findObstacles(arrows: Story["arrows"], atUs: number, reading: RunReading): Story["obstacles"] {
-	const faults = arrows.flatMap((arrow) => obstaclesOf(arrow, atUs, reading));
-	const byIndex = new Map(faults.map((fault) => [fault.index, { atUs: fault.atUs, line: fault.line }]));
-	return [...byIndex.values()].slice(0, storyLimits.obstacles);
+/**
+ * The command that destroyed what a wait is for, although its fault may be over. A request such as `rot` does its damage
+ * over some time.
+ */
+function destroyerOf({ to, destroyedBy: event }: Wait, { reading, log }: RunContext): ScheduledCommand | undefined {
+	if (event === undefined) return undefined;
+	const { plan, services, health } = reading;
+	const period = health.faults.items.findLast(({ atUs, index }) => atUs === event.atUs && index <= event.index);
+	if (period !== undefined && period.line !== "") return period;
+	const harmsNode = ({ line }: ScheduledCommand): boolean => {
+		const template = parseLoggedRule(line, plan)?.template;
+		if (template?.kind !== "ask" || !template.node.vertices.includes(log.nodeOf(to))) return false;
+		return findFaultRequest(template, plan, services.registry) !== undefined;
+	};
+	return log
+		.events({ fromUs: 0, toUs: event.atUs }, "commandApplied")
+		.map(({ atUs, body }) => ({ atUs, line: String(body()) }))
+		.findLast(harmsNode);
+}
+
+/** @param waits also those that are not drawn */
+export function findObstacles(
+	{ arrows, atUs }: Pick<Story, "arrows" | "atUs">,
+	waits: readonly Wait[],
+	context: RunContext,
+): Story["obstacles"] {
+	const isDrawn = (wait: Wait): boolean =>
+		arrows.some(({ kind, to }) => kind === "wait" && to === context.log.nodeOf(wait.to));
+	const faults = [
+		...arrows.flatMap((arrow) => obstaclesOf(arrow, atUs, context.reading)),
+		...waits.filter(isDrawn).flatMap((wait) => destroyerOf(wait, context) ?? []),
+	];
+	const distinct = new Map(faults.map(({ atUs, line }) => [`${atUs} ${line}`, { atUs, line }]));
+	return [...distinct.values()].slice(0, storyLimits.obstacles);
 }

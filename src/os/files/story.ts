@@ -3,7 +3,7 @@
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { listText } from "../../shared/narration/turning-point-text.ts";
 import { nodeNounOf } from "../../shared/plan/node-noun.ts";
-import type { LoggedMessage } from "../../shared/story/story-log.ts";
+import type { Logged, LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import {
 	evidenceFact,
@@ -32,24 +32,33 @@ function blocksIn(reply: LoggedMessage | null) {
 	});
 }
 
-/** What became of the replicas of a block that the record no longer lists, by node. */
-function fatesOf(block: string, { log, stuckUs }: Scene): ReadonlyMap<string, string> {
+interface Fate {
+	readonly node: string;
+	readonly text: string;
+	readonly destroyedBy?: Logged | undefined;
+}
+
+/** What became of the replicas of a block that the record no longer lists, one for each node. */
+function fatesOf(block: string, { log, stuckUs }: Scene): readonly Fate[] {
 	const range = upTo(stuckUs);
 	const harms = log.facts(range, copyHarmed);
 	const boots = log.facts(range, copiesFound);
-	const fates = new Map<string, string>();
-	for (const { node, index, value } of log.facts(range, copyHeld)) {
+	const fates = new Map<string, Fate>();
+	for (const { node, index, atUs, value } of log.facts(range, copyHeld)) {
 		if ("gone" in value || parsePart(value.key)?.block !== block) continue;
 		const { key, copy, drive, isSynced } = value;
 		const lacksIt = ({ copies }: (typeof boots)[number]["value"]): boolean => !copies.some(([part]) => part === key);
-		const boot = boots.find((one) => one.node === node && one.index > index && lacksIt(one.value))?.value;
-		if (harms.some((one) => one.node === node && one.value.key === key && one.value.copy === copy))
-			fates.set(node, "a fault destroyed it");
-		else if (boot?.wiped[drive] === true) fates.set(node, "the disk was wiped");
-		else if (boot !== undefined && !isSynced) fates.set(node, "a crash came before the sync");
-		else fates.set(node, log.stopOf(node, stuckUs) === null ? "it is no longer listed" : "it is out of reach");
+		const boot = boots.find((one) => one.node === node && one.index > index && lacksIt(one.value));
+		const harm = harms.find((one) => one.node === node && one.value.key === key && one.value.copy === copy);
+		const beforeBoot = (kind: "diskWiped" | "nodeCrashed"): Logged | undefined =>
+			log.events({ fromUs: atUs, toUs: boot?.atUs ?? atUs }, kind).find((event) => event.node === node);
+		const settle = (text: string, destroyedBy?: Logged): void => void fates.set(node, { node, text, destroyedBy });
+		if (harm !== undefined) settle("a fault destroyed it", harm);
+		else if (boot?.value.wiped[drive] === true) settle("the disk was wiped", beforeBoot("diskWiped"));
+		else if (boot !== undefined && !isSynced) settle("a crash came before the sync", beforeBoot("nodeCrashed"));
+		else settle(log.stopOf(node, stuckUs) === null ? "it is no longer listed" : "it is out of reach");
 	}
-	return fates;
+	return [...fates.values()];
 }
 
 /** @param file how sentences name it */
@@ -69,19 +78,21 @@ export function explainOpening(
 	for (const { name, needed, holders } of blocksIn(lookup.reply)) {
 		const listedCount = holders.filter(({ length }) => length > 0).length;
 		if (listedCount < needed) {
-			const fates = [...Map.groupBy(fatesOf(name, scene), ([, fate]) => fate)];
-			const clauses = fates.map(
+			const fates = fatesOf(name, scene);
+			const sinceUs = lookup.reply?.endUs ?? atUs;
+			const waits = fates.map(({ node: to, destroyedBy }) => ({ from: node, to, label: "block", sinceUs, destroyedBy }));
+			const clauses = [...Map.groupBy(fates, ({ text }) => text)].map(
 				([fate, nodes]) =>
 					`${listText(
-						nodes.map(([holder]) => holder),
+						nodes.map((holder) => holder.node),
 						many,
 					)}, where ${fate}`,
 			);
 			const left = needed === 1 ? "has no replica left" : `needs ${needed} shards and has ${listedCount}`;
 			return {
 				reasons: [reasonAt(node, "files.lost", `${node} cannot open ${file}:`, `a block ${left}.`)],
-				path: [asking, { text: `That block was stored on ${clauses.join(", and on ")}.` }],
-				notes: fates.flatMap(([, nodes]) => nodes.map(([holder]) => ({ node: holder, text: "had the block" }))),
+				path: [asking, { text: `That block was stored on ${clauses.join(", and on ")}.`, waits }],
+				notes: fates.map((fate) => ({ node: fate.node, text: "had the block" })),
 			};
 		}
 		const isSilent = (to: string): boolean => silenceClause(scene, { from: node, to }, atUs) !== null;

@@ -22,6 +22,7 @@ import {
 	secondsBefore,
 	settingsOf,
 	silenceClause,
+	upTo,
 } from "../common/story.ts";
 import { ignoresHeartbeats } from "./clock-story.ts";
 import { readPairConfig } from "./config.ts";
@@ -39,7 +40,7 @@ import {
 	voteMessage,
 	writeMessage,
 } from "./contract.ts";
-import { serverInspection } from "./fact-names.ts";
+import { roleChanged, serverInspection } from "./fact-names.ts";
 import { explainViolation } from "./safety-story.ts";
 import { takeOverSpan } from "./server.ts";
 
@@ -142,6 +143,22 @@ function standbyFinding(
 	};
 }
 
+/** How the silent `peer` had come to be the active server, if it was not so from the start. */
+function earlierTakeOver({ log }: Scene, { node, peer }: { node: string; peer: string }, atUs: number): Passage | null {
+	const actives = log.facts(upTo(atUs), roleChanged).filter(({ value }) => value.role === "active");
+	const takeOver = actives[actives.findLastIndex((fact) => fact.node === node) + 1];
+	if (takeOver === undefined || actives[0]?.node !== node) return null;
+	const lost = [heartbeatMessage, renewMessage]
+		.flatMap((name) => log.messages(secondsBefore(takeOver.atUs, recentSeconds), name))
+		.filter(({ fate, isReply }) => fate === "lost" && !isReply);
+	const own = lost.filter(({ from }) => from === node);
+	// A server that is down sends nothing that could be lost.
+	const shown = own.length > 0 ? own : lost.filter(({ to }) => to === node);
+	const messages = [...new Map(shown.map((message) => [message.to, message])).values()];
+	const text = `Earlier, ${peer} hears nothing from ${node}, and becomes the active server.`;
+	return messages.length === 0 ? null : { text, messages };
+}
+
 function activeFinding(scene: Scene, node: string, atUs: number): Finding | null {
 	const [database = ""] = scene.nodesOf(databaseService);
 	const customer = scene.request?.asker ?? node;
@@ -174,7 +191,8 @@ function* explainAt(scene: Scene, atUs: number): Telling<Tale | null> {
 				? standbyFinding(scene, { node, peer, isPeerActive: active.includes(peer) }, atUs)
 				: null;
 		const finding = waiting?.evidence ? waiting : (blockedTakeOver(scene, { node, peer }, atUs) ?? waiting);
-		if (finding !== null) findings.push(finding);
+		const history = finding?.isMinor === true && active.length === 0 && earlierTakeOver(scene, { node, peer }, atUs);
+		if (finding !== null) findings.push({ ...finding, ...(history && { evidence: history }) });
 	}
 	if (request?.asker && servers.every((node) => log.stopOf(node, atUs) !== null)) {
 		const { asker: node } = request;

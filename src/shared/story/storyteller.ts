@@ -68,6 +68,8 @@ export interface Wait {
 	readonly to: string;
 	readonly label: string;
 	readonly sinceUs: number;
+	/** The event with which a fault destroyed what `to` had for `from`. */
+	readonly destroyedBy?: Logged | undefined;
 }
 
 /** One sentence and its arrows. Repeats are drawn once, and a call brings its reply. */
