@@ -25,6 +25,7 @@ const blaming = (...causes: Proof["causes"]): Proof => ({
 	causes,
 	untested: [],
 	isViolation: false,
+	isAggravated: false,
 	confirmation: null,
 });
 

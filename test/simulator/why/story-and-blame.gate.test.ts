@@ -186,6 +186,15 @@ test("a story whose reason is a pause that the cause excuses is withheld, althou
 	expect(contradictions).toEqual([]);
 });
 
+test.each([
+	["bank-snapshot", 37],
+	["one-computer", 1934],
+])("%s with seed %i has no story that lacks the fault which only aggravates its failure", async (lab, seed) => {
+	const { failures, contradictions } = compareStoriesWithBlame(await scheduleOf(lab, seed));
+	expect(failures.filter(({ withoutEach }) => withoutEach.length > 0)).not.toEqual([]);
+	expect(contradictions).toEqual([]);
+});
+
 test("work that is first noticed after a repair gets an answer", () => {
 	const typed = ["2884ms crash worker-* for 3096ms", "4375ms crash db for 2802ms"];
 	const { failures } = explainWithStories(play("web-shop", 461, 18, typed));
