@@ -1,12 +1,13 @@
 /** Finds the faults that stop the arrows of a story. Pure. */
+
+import { parseLoggedRule } from "../../shared/command/logged-command.ts";
 import type { DecodedEvent } from "../../shared/events/event-record.ts";
 import type { FaultPeriod } from "../../shared/health/health.ts";
 import { Reachability } from "../../shared/narration/reachability.ts";
+import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { type Story, type StoryArrow, storyLimits } from "../../shared/story/story.ts";
 import type { Wait } from "../../shared/story/storyteller.ts";
 import { findFaultRequest } from "../faults/scenario-faults.ts";
-import { parseLoggedRule } from "../../shared/command/logged-command.ts";
-import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import type { RunContext } from "./request-choice.ts";
 import type { RunReading } from "./run-reading.ts";
 

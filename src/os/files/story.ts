@@ -80,7 +80,13 @@ export function explainOpening(
 		if (listedCount < needed) {
 			const fates = fatesOf(name, scene);
 			const sinceUs = lookup.reply?.endUs ?? atUs;
-			const waits = fates.map(({ node: to, destroyedBy }) => ({ from: node, to, label: "block", sinceUs, destroyedBy }));
+			const waits = fates.map(({ node: to, destroyedBy }) => ({
+				from: node,
+				to,
+				label: "block",
+				sinceUs,
+				destroyedBy,
+			}));
 			const clauses = [...Map.groupBy(fates, ({ text }) => text)].map(
 				([fate, nodes]) =>
 					`${listText(

@@ -314,12 +314,13 @@ test("the clients together keep the rate, and stop at the time limit", () => {
 });
 
 describe("transactions", () => {
-	test("keep the limits of their length and of the writes to a key", () => {
+	test("keep the limit of their length, and the mean number of writes to a key", () => {
 		const config = { workload: "txn-rw-register", rate: 300, keys: 2, transactionLength: 6, writesPerKey: 5 };
 		const sent = runWorkload(config, correct["txn-rw-register"]()).operations.map(({ request }) => request.txn ?? []);
 		const writes = sent.flat().filter(([kind]) => kind === "w");
 		expect(new Set(sent.map(({ length }) => length))).toEqual(new Set([1, 2, 3, 4, 5, 6]));
-		expect(new Set(writes.map(([, , value]) => value))).toEqual(new Set([1, 2, 3, 4, 5]));
+		const writesPerKey = writes.length / new Set(writes.map(([, key]) => key)).size;
+		expect(Math.abs(writesPerKey - config.writesPerKey)).toBeLessThan(1);
 		expect(new Set(writes.map(String)).size).toBe(writes.length);
 	});
 

@@ -191,7 +191,8 @@ export async function newAssignmentCommand(
 			`${title}: ${pluraliseUngrouped(questions.length, "question")}, ${pluraliseUngrouped(seeds, "different run")}`,
 		);
 		if (deadline !== null) terminal.line(`Deadline: ${formatDeadline(deadline)}`);
-		if (!flags.solvers) terminal.line("Turned off for students: Find a failure, Measure, sweeps and the search for causes");
+		if (!flags.solvers)
+			terminal.line("Turned off for students: Find a failure, Measure, sweeps and the search for causes");
 		if (key.assignment.isSearchOff) terminal.line("Turned off for students: Find a failure, which could solve a task");
 		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
 		terminal.line(`  ${keyFile}  your key; keep it`);

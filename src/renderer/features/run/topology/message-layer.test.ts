@@ -70,7 +70,7 @@ function playMessage(crossingUs: number): {
 	const canvas = { getContext: () => context };
 	const route = [0, 1_000].map((x) => ({ x, y: 0 }));
 	const graph = {
-		layout: { vertices: [], routeOf: () => route, style: { radius: 20 } },
+		layout: { kind: "wiring", vertices: [], routeOf: () => route, style: { radius: 20 } },
 		core: { zoom: () => 1 },
 		toStage: (point: unknown) => point,
 	};
