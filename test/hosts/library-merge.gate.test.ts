@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { installedCourses } from "../../src/main/catalog/course-catalog.ts";
 import { prepareLibrary } from "../../src/main/catalog/library-place.ts";
+import { reportMissingLibrary } from "../../src/main/cli/library-flag.ts";
 import { acquireFileLock } from "../../src/main/database/file-lock.ts";
 import { Library } from "../../src/main/lab-service/library/library.ts";
 import { newRecord, OwnerRecords } from "../../src/main/lab-service/library/owner-records.ts";
@@ -43,6 +44,18 @@ async function expectMerged(): Promise<string> {
 	expect(await school.start()).toEqual({ folder: library });
 	return notice?.error?.kept ?? "";
 }
+
+test("work from an outage that only the command line saw is merged", async () => {
+	await school.start();
+	school.disconnect();
+	const notes: string[] = [];
+	await reportMissingLibrary({ note: (text) => void notes.push(text) }, school.computer);
+	expect(notes).toEqual([expect.stringContaining("is missing")]);
+	writeFiles(home, { "labs/shop/lab.yaml": "our shop" });
+	school.connect();
+	await expectMerged();
+	expect(read("labs/shop/lab.yaml")).toBe("our shop");
+});
 
 describe("sessions, labs, lessons and drafts", () => {
 	test("new work moves into the library, and a taken name gets a number", async () => {

@@ -37,13 +37,12 @@ ${exitCodeLines.join("\n")}
 Set NO_COLOR=1 for output without colours.`;
 
 /** Only for a command that would use the default library. */
-async function warnAboutLibrary(command: Command, terminal: Terminal): Promise<void> {
+async function checkLibrary(command: Command, terminal: Terminal): Promise<void> {
 	const hasOption = command.options.some(({ long }) => long === "--library");
 	if (!hasOption || command.getOptionValue("library") !== undefined) return;
 	// Imported lazily, so that other commands do not load it.
-	const { findLibraryWarning } = await import("../catalog/library-place.ts");
-	const warning = findLibraryWarning();
-	if (warning !== undefined) terminal.note(`Warning: ${warning}`);
+	const { reportMissingLibrary } = await import("./library-flag.ts");
+	await reportMissingLibrary(terminal);
 }
 
 function buildProgram(terminal: Terminal): Command {
@@ -56,7 +55,7 @@ function buildProgram(terminal: Terminal): Command {
 		.helpCommand("help [command]", "show the options of a command")
 		.showSuggestionAfterError(true)
 		.enablePositionalOptions()
-		.hook("preAction", (_, command) => warnAboutLibrary(command, terminal))
+		.hook("preAction", (_, command) => checkLibrary(command, terminal))
 		// Hide the uninformative "(default: [])" of repeatable options.
 		.configureHelp({
 			optionDescription: (option) => new Help().optionDescription(option).replace(" (default: [])", ""),

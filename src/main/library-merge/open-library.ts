@@ -31,13 +31,17 @@ export interface OpenLibrary extends Pick<LibraryPlace, "folder" | "notice"> {
 	close(): void;
 }
 
-async function workInHome(home: string): Promise<FileLock> {
+/** Records what the home library has now, so that a later window merges whatever changes in it. */
+export async function beginOutage(home: string): Promise<void> {
 	await makeFolder(home);
-	if (!hasOutage(home)) {
-		const items = Object.fromEntries(listItems(home).map((item) => [item, stampOf(join(home, item))]));
-		const learners = unlessInvalid(() => stampLearners(home));
-		writeOutage(home, { version: 1, stamps: { ...items, ...learners }, names: {} });
-	}
+	if (hasOutage(home)) return;
+	const items = Object.fromEntries(listItems(home).map((item) => [item, stampOf(join(home, item))]));
+	const learners = unlessInvalid(() => stampLearners(home));
+	writeOutage(home, { version: 1, stamps: { ...items, ...learners }, names: {} });
+}
+
+async function workInHome(home: string): Promise<FileLock> {
+	await beginOutage(home);
 	return acquireFileLock(join(home, `.in-use-${randomSuffix()}`));
 }
 
