@@ -1,6 +1,6 @@
 /**
  * Finds hand-ins with another student's number. The typed number selects a student's seeds, so a classmate's number
- * gives that classmate's runs and answers. A hint is for the teacher, and changes no mark. Pure.
+ * gives that classmate's runs and answers. Also finds possible namesakes without a number. A hint is for the teacher, and changes no mark. Pure.
  */
 import { identityOf } from "../assignment/student.ts";
 import type { AttributedUpload } from "./authorship.ts";
@@ -9,8 +9,11 @@ import type { Roster, Student } from "./records.ts";
 import { numberKey, numbersAgree } from "./student-numbers.ts";
 
 export interface NumberHint {
-	/** `listed`: the roster has the number for `others`. Otherwise they typed the same number, or the same name. */
-	readonly kind: "listed" | "sameNumber" | "sameName";
+	/**
+	 * `listed`: the roster has the number for `others`. `joinedByName`: only the name makes separate work count for
+	 * `others`. Otherwise they typed the same number, or the same name.
+	 */
+	readonly kind: "listed" | "joinedByName" | "sameNumber" | "sameName";
 	readonly others: readonly Student[];
 }
 
@@ -36,6 +39,10 @@ export function createOwnerFinder(roster: Roster): (typed: string) => readonly S
 	};
 }
 
+/** The authors for whom neither a platform nor the teacher vouches. */
+const matchedByName = ({ uploader, group }: AttributedUpload): readonly Student[] =>
+	uploader === null ? group.flatMap(({ student, role }) => (role === "author" ? student : [])) : [];
+
 /**
  * @param isAnonymous a classmate's name is then a hint too, because it cannot be compared with the uploader's
  * @returns hints by upload id
@@ -56,11 +63,18 @@ export function findNumberHints(
 		const owners = findOwners(number);
 		if (owners.some(isMember)) return null;
 		if (owners.length === 1) return { kind: "listed", others: owners };
-		if (number === "" && !isAnonymous) return null;
-		const others = (byIdentity.get(identity) ?? [])
+		const separate = (byIdentity.get(identity) ?? [])
+			.map((other) => other.upload)
 			// A copy of the whole file has a note of its own.
-			.filter((other) => other.upload.result?.work !== upload.result?.work)
-			.map((other) => other.upload.group.map(({ student }) => student))
+			.filter(({ result }) => result?.work !== upload.result?.work);
+		if (number === "" && !isAnonymous) {
+			const joined = matchedByName(upload).filter(({ id }) =>
+				separate.flatMap(matchedByName).some((student) => student.id === id),
+			);
+			return joined.length === 0 ? null : { kind: "joinedByName", others: joined };
+		}
+		const others = separate
+			.map(({ group }) => group.map(({ student }) => student))
 			.filter((students) => !students.some(isMember))
 			.flat();
 		if (others.length === 0) return null;
@@ -81,6 +95,8 @@ export function formatNumberHint({ kind, others }: NumberHint, nameOf: (student:
 	switch (kind) {
 		case "listed":
 			return `This hand-in has the student number of ${names}. The number decides the seeds. It may be a typing mistake.`;
+		case "joinedByName":
+			return `Several hand-ins of ${names} were started separately and have no student number. If one is from another student with this name, assign or exclude it.`;
 		case "sameNumber":
 			return `${names} typed the same student number, which gives the same seeds. It may be a typing mistake.`;
 		case "sameName":

@@ -133,6 +133,26 @@ describe("a classmate's student number", () => {
 	});
 });
 
+describe("two hand-ins with the same name and no number", () => {
+	const files = { "a.quorate": buildHandIn("Ana Ruiz"), "b.quorate": buildHandIn("Ana Ruiz", { who: "1" }) };
+
+	test.each([
+		["without a list", undefined],
+		["if the list has the name twice", "name\nAna Ruiz\nAna Ruiz"],
+	])("stay apart %s", async (_, list) => {
+		const course = new Course(files);
+		await course.mark(list === undefined ? {} : { roster: course.write("list.csv", list) });
+		expect(course.columns(["points", "status"])).toEqual(expect.arrayContaining(["4|unmatched", "2|unmatched"]));
+	});
+
+	test("count for the only listed student, with a remark until the teacher assigns one", async () => {
+		const course = new Course(files);
+		await course.mark({ roster: course.write("list.csv", "name\nAna Ruiz") });
+		expect(course.rows()).toMatchObject([{ points: "4", remarks: expect.stringContaining("started separately") }]);
+		expect(await course.mark({ assign: ["b.quorate=Ana Ruiz"] })).not.toContain("started separately");
+	});
+});
+
 describe("a class list from Brightspace", () => {
 	const list = [
 		"OrgDefinedId,Username,Last Name,First Name,End-of-Line Indicator",
