@@ -1,6 +1,6 @@
 /**
  * Compares the model with a real bash and GNU's tools; scripts/record-coreutils.ts makes the recording. These differences
- * are deliberate, and the generator avoids them:
+ * are deliberate, and the recording has none of them:
  *
  * - What the shell does not support ends the whole line, and messages have other words.
  * - The target of `>` is written when its command ends. A command that fails with a message on the terminal and has no
@@ -8,6 +8,7 @@
  * - `<` from a directory fails before its command runs.
  * - `ls -l` and `time` have their own columns. Files have no modes, so `ls -F` prints no `*`.
  * - `find` goes by name, and `grep` treats every file as text. `grep -w` finds some matches that GNU's overlooks.
+ * - `wc -w` counts a word of invalid bytes or control characters, as coreutils 9.11 does. Debian's 9.1 does not.
  * - `cp -r` copies nothing of a directory into itself, and `pwd` knows when the working directory has been moved.
  */
 import { expect, test } from "vitest";
@@ -15,12 +16,24 @@ import { ownCases } from "../../../../test/support/shell/own-cases.ts";
 import { findDifference, readRecording } from "../../../../test/support/shell/recording.ts";
 import { parseShell } from "../../../shared/shell/parse.ts";
 import { commandsOf, literalOf } from "../../../shared/shell/tree.ts";
+import { textOfBytes } from "../../common/byte-text.ts";
+import { tallyText } from "../../jobs/filters.ts";
 import { unixCommands } from "./commands/table.ts";
 
 const sessions = readRecording();
 
 test.each(sessions)("the model gives the answers and files of bash and GNU's tools in session $seed", (session) => {
 	expect(findDifference(session)).toBeNull();
+});
+
+test.each([
+	[[0xff], 1],
+	[[0x61, 0x20, 0xff, 0x20, 0x62], 3],
+	[[0x61, 0xff, 0x62], 1],
+	[[0x61, 0x20, 0x01, 0x20, 0x62], 3],
+])("the bytes %j are %i words, as for wc of coreutils 9.11", (bytes, count) => {
+	const text = textOfBytes(Uint8Array.from(bytes));
+	expect(tallyText({ name: "wc", pattern: "", flags: "" }, text).words).toBe(count);
 });
 
 /** The words of each command in the recorded lines without a message. */
