@@ -24,6 +24,8 @@ export interface Member {
 	readonly role: "author" | "partner" | "assigned";
 	/** Why the student could not be identified. */
 	readonly doubt?: string;
+	/** Neither the file nor a platform names anybody, so the student is only the file's path. */
+	readonly isPlaceholder?: true;
 }
 
 interface Authorship {
@@ -152,6 +154,7 @@ function fallbackGroup(
 			{
 				student: createUnlistedStudent({ name: file.slice(-markingLimits.nameChars), number: "" }, file),
 				role: "author",
+				isPlaceholder: true,
 			},
 		];
 	const sibling = siblings.find(({ group }) => group.length > 0);

@@ -93,6 +93,17 @@ export interface ClassResults {
 export const studentLabel = ({ student, distinction }: StudentResult): string =>
 	distinction === "" ? student.name : `${student.name} (${distinction})`;
 
+/**
+ * Leaves out the rows of unreadable files that name nobody, which may be junk. Such a row exists so that the teacher
+ * sees the file and can give it a total, and so that it holds back a 0 for its possible author.
+ */
+export function knownStudents({ students }: ClassResults): readonly StudentResult[] {
+	const isOnlyFile = ({ student: { id }, status, attempts }: StudentResult): boolean =>
+		status === "unreadable" &&
+		attempts.some(({ group }) => group.some(({ student, isPlaceholder }) => isPlaceholder && student.id === id));
+	return students.filter((result) => !isOnlyFile(result));
+}
+
 function collectStudents(
 	participations: readonly Participation[],
 	{ roster }: MarkingRecords,

@@ -4,7 +4,7 @@
  */
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { rosterOf } from "./class-list.ts";
-import type { ClassResults, StudentResult } from "./class-results.ts";
+import { type ClassResults, knownStudents, type StudentResult } from "./class-results.ts";
 import { compareText, nameSortKey } from "./names.ts";
 import { groupOf, type Roster, type SharedList } from "./records.ts";
 import { isLateRuleSet } from "./rules.ts";
@@ -107,7 +107,7 @@ const listedPeople = (students: SharedList): readonly Person[] =>
 
 function listEntries({ results, roster }: AssignmentMarking): readonly Entry[] {
 	const listed = new Map(roster?.map((entry) => [entry.student.id, entry]));
-	return results.students.map((result) => {
+	return knownStudents(results).map((result) => {
 		const entry = listed.get(result.student.id);
 		return {
 			...result.student,

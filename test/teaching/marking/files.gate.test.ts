@@ -31,6 +31,16 @@ test("every file gets a status based on its content, including files in nested a
 	expect(course.pages()[0]).toContain("4 of 10 points");
 });
 
+test("a junk file is no student, but an unreadable one holds back the 0 of its possible author", async () => {
+	const course = new Course({ "a.quorate": sampleHandIn, "junk.quorate": "junk", "old.tar": "junk", "a.txt": "junk" });
+	const roster = course.write("list.csv", "name\nStudent 1\nStudent 2");
+	const printed = await course.mark({ roster, missing: "zero" });
+	expect(printed).toContain("2 students (1 marked, 1 no submission)");
+	expect(printed).toContain("4 files (1 marked, 2 unreadable, 1 skipped)");
+	expect(course.columns(["name", "points"])).toContain("Student 2|");
+	expect(await course.mark({ set: ["junk.quorate=1"] })).toContain("3 students (");
+});
+
 test("UTF-8 entry names are read correctly even if the ZIP archive's UTF-8 flag is not set", async () => {
 	const archive = Buffer.from(zipSync({ "Élève.quorate": sampleHandIn }));
 	archive.writeUInt16LE(0, archive.lastIndexOf("PK\u0001\u0002") + 8);

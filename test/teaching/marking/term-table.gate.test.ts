@@ -306,6 +306,15 @@ test("without any list, a student's hand-ins meet in one row, and namesakes stay
 	]);
 });
 
+test("an unreadable file that names nobody gets no row, but its column says so", () => {
+	const junk = { ...resultOf({ name: "", number: "", group: "" }, 0), work: "", isMarked: false, questions: [] };
+	const { rows, columns } = deriveTermTable(
+		[toAssignment(receive([["junk.quorate", junk]], courseList, null), 1)],
+		courseList,
+	);
+	expect([rows.length, columns[0]?.hasFilesToCheck]).toEqual([courseList.length, true]);
+});
+
 test("a student is not paired by a name that two students have, or against a different number", () => {
 	const student = (name: string, number: string, isNumberCertain = true) =>
 		({ id: "", name, number, account: null, isNumberCertain }) as const;

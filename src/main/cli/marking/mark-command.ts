@@ -12,6 +12,7 @@ import {
 	describeOpenAnswers,
 	fileStatuses,
 	formatStatusCounts,
+	knownStudents,
 	studentLabel,
 	studentStatuses,
 } from "../../../teaching/marking/class-results.ts";
@@ -229,9 +230,9 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 		const share = `${question.rightCount} of ${question.studentCount}`;
 		terminal.line(`  ${question.name}: ${[share, ...describeOpenAnswers(question)].join(", ")}`);
 	}
-	terminal.line(
-		`${out}: ${pluraliseUngrouped(students.length, "student")} (${formatStatusCounts(students, studentStatuses)})`,
-	);
+	const known = knownStudents(results);
+	const statusCounts = known.length === 0 ? "" : ` (${formatStatusCounts(known, studentStatuses)})`;
+	terminal.line(`${out}: ${pluraliseUngrouped(known.length, "student")}${statusCounts}`);
 	terminal.line(
 		`${join(marking.folder, "reconciliation.csv")}: ${pluraliseUngrouped(files.length, "file")} (${formatStatusCounts(files, fileStatuses)})`,
 	);

@@ -1,7 +1,12 @@
 /** What stands above the marking table: the state of the class, its warnings, its actions and the search. */
 
 import type { ReactElement } from "react";
-import { fileStatuses, formatStatusCounts, type StudentResult } from "../../../teaching/marking/class-results.ts";
+import {
+	fileStatuses,
+	formatStatusCounts,
+	knownStudents,
+	type StudentResult,
+} from "../../../teaching/marking/class-results.ts";
 import { findUndecided } from "../../../teaching/marking/correctable-questions.ts";
 import { describeRules } from "../../../teaching/marking/rules.ts";
 import { hasUnusedClassList } from "../../../teaching/marking/worksheet-age.ts";
@@ -40,7 +45,7 @@ function listWarnings({ results, questions, records }: MarkingState): readonly s
 export function MarkingHead({ marking, state, view }: MarkingHeadProps): ReactElement {
 	const app = useApp();
 	const { title, results, open, changes } = state;
-	const { students, files } = results;
+	const { files } = results;
 	const hasWaitingFiles = files.some(({ status }) => status === "waiting");
 	const openStudent = ({ student, attempts: [best] }: StudentResult): void =>
 		marking.select({ student: student.id, attempt: best?.id ?? null, question: open?.question ?? 0 });
@@ -53,7 +58,7 @@ export function MarkingHead({ marking, state, view }: MarkingHeadProps): ReactEl
 			</div>
 			<div>
 				<p className="soft" role="status">
-					{labels.counts(students.length, results.toMark, hasWaitingFiles)}{" "}
+					{labels.counts(knownStudents(results).length, results.toMark, hasWaitingFiles)}{" "}
 					{labels.reconciliation.files(formatStatusCounts(files, fileStatuses))}{" "}
 					{changes.length > 0 && labels.correction.changed(changes.length)} {describeRules(results.rules).join(" ")}
 				</p>

@@ -8,6 +8,7 @@ import {
 	type FileResult,
 	fileStatuses,
 	formatStatusCounts,
+	knownStudents,
 	studentLabel,
 	studentStatuses,
 } from "../../../teaching/marking/class-results.ts";
@@ -52,7 +53,7 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
 			<div className="marking-form">
 				<div role="status">
-					<p>{labels.students(formatStatusCounts(students, studentStatuses))}</p>
+					<p>{labels.students(formatStatusCounts(knownStudents(results), studentStatuses))}</p>
 					<p>{labels.files(formatStatusCounts(files, fileStatuses))}</p>
 					{results.isAnonymous && <p>{labels.anonymous}</p>}
 					{missingStudents.length > 0 && (
