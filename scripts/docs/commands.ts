@@ -4,7 +4,7 @@ import type { CommandContext } from "../../src/main/cli/command-context.ts";
 import { loadCommands } from "../../src/main/cli/commands.ts";
 import { exitCodeMeanings } from "../../src/main/cli/exit-codes.ts";
 import { blocks, code, sentence, table } from "./markdown.ts";
-import { type Row, type RowGroup, tableWithoutRepeats } from "./shared-rows.ts";
+import type { Row } from "./shared-rows.ts";
 
 const program = new Command("quorate").enablePositionalOptions();
 // A command uses the rest of its context only when it runs.
@@ -38,10 +38,6 @@ function optionRow(option: Option): Row {
 	];
 }
 
-/** The page describes these once, because many commands have them. */
-const isCommonOption = ({ long }: Option): boolean => long === "--library" || long === "--json";
-const isListedOption = (option: Option): boolean => !option.hidden && !isCommonOption(option);
-
 /** The help of these options lists all values, which the manual has on other pages. */
 const linkedMeanings: { readonly [commandAndOption: string]: string } = {
 	"export --format": "one of the [formats](exports.md) (required)",
@@ -56,28 +52,44 @@ function optionRowOf(command: Command, option: Option): Row {
 	return meaning === undefined ? row : [row[0], meaning];
 }
 
-function commandRows(command: Command): RowGroup {
-	const { registeredArguments, options } = command;
-	const rows = [
-		...registeredArguments.map(
+function rowsOf(command: Command): readonly Row[] {
+	return [
+		...command.registeredArguments.map(
 			(argument): Row => [code(argument.name().toUpperCase()), withCode(argument.description)],
 		),
-		...options.filter(isListedOption).map((option) => optionRowOf(command, option)),
+		...command.options.filter(({ hidden }) => !hidden).map((option) => optionRowOf(command, option)),
 	];
-	return { owner: nameOf(command), rows };
 }
 
+const isOption = ([name]: Row): boolean => name.startsWith("`-");
+const nameInRow = ([flags]: Row): string => /--[a-z-]+/.exec(flags)?.[0] ?? flags;
+
+/** For each option, the description that most commands give it, if several do. Sorted by name. */
+function findSharedOptions(): readonly Row[] {
+	const byName = Map.groupBy(commands.flatMap(rowsOf).filter(isOption), nameInRow);
+	return [...byName.keys()].sort().flatMap((name) => {
+		const equalRows = [...Map.groupBy(byName.get(name) ?? [], (row) => row.join()).values()];
+		const [commonest = []] = equalRows.toSorted((a, b) => b.length - a.length);
+		return commonest.length > 1 ? commonest.slice(0, 1) : [];
+	});
+}
+
+const sharedOptions = findSharedOptions();
+/** These mean the same in every command, although their help differs. */
+const alwaysShared = ["--json", "--library"];
+const isShared = (row: Row): boolean =>
+	alwaysShared.includes(nameInRow(row)) || sharedOptions.some((shared) => shared.join() === row.join());
+
 /** Its purpose is in the table of commands. */
-function commandSection(command: Command, index: number): string {
-	const common = command.options.filter(isCommonOption).map((option) => `[${flagsOf(option)}]`);
-	const others = command.options.some(isListedOption) ? ["[OPTIONS]"] : [];
-	const placeholders = [...command.registeredArguments.map(placeholderOf), ...common, ...others];
-	const own = commandRows(command);
-	const earlier = commands.slice(0, index).map(commandRows);
+function commandSection(command: Command): string {
+	const rows = rowsOf(command);
+	const own = rows.filter((row) => !isShared(row));
+	const shared = rows.filter(isShared).map((row) => code(nameInRow(row)));
 	return blocks(
 		`### ${nameOf(command)}`,
-		`    ${["quorate", nameOf(command), ...placeholders].join(" ")}`,
-		...(own.rows.length === 0 ? [] : [tableWithoutRepeats(["argument or option", "meaning"], own, earlier)]),
+		`    ${["quorate", nameOf(command), ...command.registeredArguments.map(placeholderOf)].join(" ")}`,
+		own.length === 0 ? "" : table(["argument or option", "meaning"], own),
+		shared.length === 0 ? "" : `Shared options: ${shared.join(", ")}.`,
 	);
 }
 
@@ -89,6 +101,7 @@ export function commandTable(): string {
 	return table(["command", "purpose"], rows);
 }
 
-export const commandSections = (): string => blocks(...commands.map(commandSection));
+export const commandSections = (): string =>
+	blocks(table(["shared option", "meaning"], sharedOptions), ...commands.map(commandSection));
 
 export const exitCodeTable = (): string => table(["code", "meaning"], Object.entries(exitCodeMeanings));

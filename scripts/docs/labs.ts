@@ -27,14 +27,9 @@ function servicesOf(lab: string): readonly string[] {
 /** @param servicePages the name of each service's page in docs/reference/os */
 export function labTable(servicePages: ReadonlyMap<string, string>): string {
 	const labs = groupByTopic(describeLabs().labs).flatMap((topic) => topic.labs);
-	const rows = labs.map(({ id, shows, variants }) => {
+	const rows = labs.map(({ id, shows }) => {
 		const pages = new Set(servicesOf(id).flatMap((service) => servicePages.get(service) ?? []));
-		return [
-			code(id),
-			shows,
-			variants.map((variant) => code(variant.id)).join(", "),
-			[...pages].map((page) => `[${page}](os/${page}.md)`).join(", "),
-		];
+		return [code(id), shows, [...pages].map((page) => `[${page}](os/${page}.md)`).join(", ")];
 	});
-	return table(["lab", "what it shows", "variants", "services"], rows);
+	return table(["lab", "what it shows", "services"], rows);
 }

@@ -1,6 +1,7 @@
 /** The API of programs, from the declarations that also give students' editors their completion. */
 import { readFileSync } from "node:fs";
-import { code, table } from "./markdown.ts";
+import { joinWithAnd } from "../../src/shared/command/wording.ts";
+import { blocks, code, table } from "./markdown.ts";
 
 const declarationsUrl = new URL("../../resources/programs/quorate.d.ts", import.meta.url);
 const stubUrl = new URL("../../resources/programs/quorate.pyi", import.meta.url);
@@ -30,11 +31,12 @@ function memberRows(source: string, name: string, receiver: string): readonly (r
 	});
 }
 
-export function programApiTable(): string {
+function programApiRows(): readonly (readonly string[])[] {
 	const source = readFileSync(declarationsUrl, "utf8").replaceAll("\r\n", "\n");
-	const rows = Object.entries(receivers).flatMap(([name, receiver]) => memberRows(source, name, receiver));
-	return table(["call or property", "meaning"], rows);
+	return Object.entries(receivers).flatMap(([name, receiver]) => memberRows(source, name, receiver));
 }
+
+export const programApiTable = (): string => table(["call or property", "meaning"], programApiRows());
 
 function pythonUsageOf(receiver: string, declaration: string): string {
 	const [, asyncWord, name, parameters] = /^(async )?def (\w+)\((.*)\) ->/.exec(declaration) ?? [];
@@ -47,6 +49,7 @@ function pythonUsageOf(receiver: string, declaration: string): string {
 	return `${asyncWord === undefined ? "" : "await "}${receiver}.${name}(${names.join(", ")})`;
 }
 
+/** Only names the calls that are written and described as in JavaScript. */
 export function pythonApiTable(): string {
 	const classes = readFileSync(stubUrl, "utf8")
 		.replaceAll("\r\n", "\n")
@@ -59,5 +62,10 @@ export function pythonApiTable(): string {
 			return [code(pythonUsageOf(receiver, declaration)), comment];
 		});
 	});
-	return table(["call or attribute", "meaning"], rows);
+	const javaScriptRows = new Set(programApiRows().map((row) => row.join()));
+	const { same = [], own = [] } = Object.groupBy(rows, (row) => (javaScriptRows.has(row.join()) ? "same" : "own"));
+	return blocks(
+		`These are the same as [in JavaScript](programs.md#the-api): ${joinWithAnd(same.map(([usage = ""]) => usage))}.`,
+		table(["call or attribute", "meaning"], own),
+	);
 }

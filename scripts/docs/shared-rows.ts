@@ -1,4 +1,4 @@
-/** Tables of settings or options that name the rows of an earlier table on their page, instead of repeating them. */
+/** Tables of settings that name the rows of an earlier table on their page, instead of repeating them. */
 import { joinWithAnd } from "../../src/shared/command/wording.ts";
 import { blocks, code, table } from "./markdown.ts";
 
@@ -6,7 +6,7 @@ import { blocks, code, table } from "./markdown.ts";
 export type Row = readonly [string, ...string[]];
 
 export interface RowGroup {
-	/** The service or command. */
+	/** The service. */
 	readonly owner: string;
 	readonly rows: readonly Row[];
 }

@@ -21,7 +21,7 @@ export interface AttachFlag {
 
 export const attachOption = [
 	"--attach <file>",
-	'a file of yours for a line such as "save FILE" in the Unix shell; can be repeated',
+	'a file for "save FILE" in the Unix shell; repeatable',
 	collect,
 	[] as readonly string[],
 ] as const;

@@ -15,7 +15,7 @@ export interface PoolFlags {
 export function addPoolOptions(command: Command, job: string): Command {
 	command
 		.option("--part <n/of>", `do only a part of the ${job}s, such as 3/16`)
-		.option("--merge", "join the parts that were made with the same --out");
+		.option("--merge", "join the parts with the same --out");
 	return addLimitOptions(command, job);
 }
 

@@ -27,7 +27,7 @@ export function addServeCommand({ program, terminal, finish }: CommandContext): 
 		.option("--library <folder>", "folder with your sessions, labs and lessons (default: your library)")
 		.option(
 			"--executor <name>",
-			"for all runs: inline (one thread for all nodes, for slow computers) or threads (one for each node); same result",
+			"for all runs: inline (one thread for all nodes, for slow computers) or threads (one for each node)",
 		)
 		.option("--no-open", "do not open a browser")
 		.addHelpText("after", "\nTo look at a run of quorate test, save it with --save FILE, and name that file here.")

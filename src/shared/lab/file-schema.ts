@@ -34,7 +34,7 @@ const headShape = {
 	format: z.literal(1, { error: formatError }).optional().describe("Version of the file format: 1."),
 	id: id.describe("The name of the lab in commands and files."),
 	version: withDefault(wholeNumber(1, 1_000_000).optional(), {
-		help: "Version of the lab; increase it when the lab changes.",
+		help: "Increase it when the lab changes.",
 		text: "1",
 	}),
 	title: title.describe("The heading of the lab."),
@@ -42,10 +42,10 @@ const headShape = {
 	topic: z
 		.enum(labTopics, { error: `expected one of ${labTopics.join(", ")}` })
 		.optional()
-		.describe("The topic of the lab on the page of labs. Without it: other labs."),
+		.describe("Its topic on the page of labs. Default: other labs."),
 	place: wholeNumber(0, 1_000).optional().describe("Position within the topic. Labs without it come last."),
 	duration: duration({ minUs: 1, maxUs: yearUs }).describe("Length of a run, in simulation time."),
-	exploreRaces: booleanSchema.optional().describe("The seed decides the order of events that happen at the same time."),
+	exploreRaces: booleanSchema.optional().describe("The seed orders simultaneous events."),
 };
 
 /** The top-level keys other than the sections. */

@@ -78,11 +78,11 @@ interface SearchFlags extends AttachFlag, PoolFlags, LibraryFlag, RunLimitFlags,
 export function addSearchCommand({ program, finish, ...context }: CommandContext): void {
 	const command = program
 		.command("search")
-		.argument("<lab>", "name of a lab, or path of your own lab file")
-		.description("run a lab with random faults until a check fails, and find the fewest faults that do it")
+		.argument("<lab>", "name of a lab, or a lab file")
+		.description("try random faults until a check fails, and find the fewest that do it")
 		.option(
 			"--check <id>",
-			"a check of the lab, or an invariant of its services; can be repeated (default: all)",
+			"a check of the lab, or an invariant of its services; repeatable (default: all)",
 			collect,
 			[],
 		)
@@ -96,7 +96,7 @@ export function addSearchCommand({ program, finish, ...context }: CommandContext
 		)
 		.option(
 			"--nodes <targets>",
-			"nodes that faults hit, such as server-* or role:web; can be repeated (default: all except clients)",
+			"nodes that faults hit, such as server-* or role:web; repeatable (default: all except clients)",
 			collect,
 			[],
 		)
@@ -104,14 +104,14 @@ export function addSearchCommand({ program, finish, ...context }: CommandContext
 		.option("--max-duration <duration>", "longest fault or delay (default: an eighth of the run)")
 		.option("--no-scenario", "leave out the commands of the lab's scenario")
 		.option("--variant <name>", "variant of the lab")
-		.option("--set <name=value>", "set a parameter of the lab; can be repeated", collect, [])
-		.option("--at <line>", 'add a command to every run, such as "6s crash web-3"; can be repeated', collect, [])
+		.option("--set <name=value>", "set a parameter of the lab; repeatable", collect, [])
+		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; repeatable', collect, [])
 		.option(...attachOption)
-		.option("--until <duration>", "simulation time at which each run ends, such as 30s")
-		.option("--explore-races", "let the seed order events that happen at the same time, to find races")
+		.option("--until <duration>", "simulation time at which a run ends, such as 30s")
+		.option("--explore-races", "let the seed order simultaneous events, to find races")
 		.option("--save <file>", "save the failing run as a session")
 		.option("--out <file>", "write the result as JSON; a stopped search can then continue")
-		.option("--force", "replace existing files")
+		.option("--force", "replace an existing file")
 		.option("--json", "print the result as JSON")
 		.option(...libraryOption);
 	addRunLimitOptions(addPoolOptions(command, "seed")).action(async (lab: string, flags: SearchFlags) =>

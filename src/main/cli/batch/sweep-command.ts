@@ -70,28 +70,28 @@ const seedsDefault = 100;
 export function addSweepCommand({ program, finish, ...context }: CommandContext): void {
 	const command = program
 		.command("sweep")
-		.argument("[lab]", "name of a lab, or path of your own lab file")
+		.argument("[lab]", "name of a lab, or a lab file")
 		.description("run a lab with many seeds and parameter values, and count how often it fails")
 		.option(
 			"--seeds <n>",
-			`number of seeds for each combination of values (default: ${seedsDefault}); more seeds with the same --out reuse the saved runs`,
+			`seeds for each combination (default: ${seedsDefault}); a larger number reuses the runs of --out`,
 		)
 		.option("--seed <n>", "first seed (default: 1)")
 		.option(
 			"--set <name=values>",
-			"values of a parameter, such as servers=3..9, think=100ms..1s:300ms or guard=none,lease; can be repeated",
+			"values of a parameter, such as think=100ms..1s:300ms or guard=none,lease; repeatable",
 			collect,
 			[],
 		)
-		.option("--measure <value>", 'add a column, such as "p99 of visit"; can be repeated', collect, [])
+		.option("--measure <value>", 'add a column, such as "p99 of visit"; repeatable', collect, [])
 		.option("--variant <name>", "variant of the lab")
-		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
+		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; repeatable', collect, [])
 		.option(...attachOption)
-		.option("--until <duration>", "simulation time at which each run ends, such as 30s")
-		.option("--explore-races", "let the seed order events that happen at the same time, to find races")
+		.option("--until <duration>", "simulation time at which a run ends, such as 30s")
+		.option("--explore-races", "let the seed order simultaneous events, to find races")
 		.option("--library <folder>", "folder with your labs and lessons (default: your library)")
 		.option("--out <file>", "CSV file with one row for each run")
-		.option("--summary", "only summarise the runs that are saved for --out so far")
+		.option("--summary", "only summarise the runs saved for --out so far")
 		.option("--force", "replace an existing file");
 	addRunLimitOptions(addPoolOptions(command, "run")).action(async (lab: string | undefined, flags: SweepFlags) =>
 		finish(await sweepCommand(lab, flags, context)),

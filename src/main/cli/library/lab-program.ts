@@ -25,13 +25,13 @@ export function addLabCommands({ program, terminal, finish }: CommandContext): v
 				`${labTemplates.map(({ id }) => id).join(", ")} (default: ${defaultTemplate})`,
 			).conflicts("from"),
 		)
-		.option("--from <lab>", "name of a lab, or path of a lab file")
+		.option("--from <lab>", "name of a lab, or a lab file")
 		.option("--library <folder>", libraryHelp)
 		.action((folder: string, flags: NewLabFlags) => finish(newLabCommand(folder, flags, terminal)));
 	lab
 		.command("check")
 		.argument("<file>", "lab file, folder with a lab.yaml, or name of a lab")
-		.description("find errors and traps in a lab and its variants, without running it")
+		.description("find mistakes in a lab without running it")
 		.option("--json", "print JSON")
 		.option("--library <folder>", libraryHelp)
 		.action(async (file: string, flags: CheckLabFlags) => finish(await checkLabCommand(file, flags, terminal)));

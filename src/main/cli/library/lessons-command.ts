@@ -38,7 +38,7 @@ export function addLessonsCommand({ program, terminal, finish }: CommandContext)
 	program
 		.command("lessons")
 		.argument("[file]", "a lesson's name or file: check it, and compare what it says with its runs")
-		.description("list the lessons, check a lesson of your own, or export lessons for teachers")
+		.description("list, check or export lessons")
 		.option("--seeds <n>", "number of seeds of a check (default: 3)")
 		.option("--json", "print JSON")
 		.option(

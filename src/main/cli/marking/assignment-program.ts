@@ -20,18 +20,18 @@ export function addAssignmentCommands({ program, terminal, finish }: CommandCont
 		)
 		.description("make the file for students, and the key")
 		.option("--title <text>", "title (default: that of the lessons)")
-		.option("--seeds <n>", "how many different runs there are", "30")
+		.option("--seeds <n>", "number of different runs", "30")
 		.option("--group-size <n>", "the most students that may hand in together", "1")
 		.option(
 			"--points <name=n>",
-			"points of a question, such as load-balancer/spare=3 (default: 2); can be repeated",
+			"points of a question, such as load-balancer/spare=3 (default: 2); repeatable",
 			collect,
 			[],
 		)
 		.option("--deadline <time>", 'shown to students, such as "2027-01-15 23:59" or "2027-01-15 23:59 +01:00"')
 		.option("--no-solvers", "turn off Find a failure, Measure, sweeps and the search for causes for students")
 		.option("--language <name>", "allow only javascript or only python in exercises (default: what each one allows)")
-		.option("--out <folder>", "folder for the two files", ".")
+		.option("--out <folder>", "folder for both files", ".")
 		.option("--force", "replace existing files, and keep them as backups")
 		.option(...libraryOption)
 		.hook("preAction", requireAnswersOn)
@@ -52,18 +52,18 @@ export function addAssignmentCommands({ program, terminal, finish }: CommandCont
 		.argument("<key>", "the key of the assignment")
 		.argument("[question]", "such as load-balancer/spare; without it, all questions are listed")
 		.description("correct an assignment or its key after handing it out")
-		.option("--lesson <lesson>", "a corrected lesson, for the next edition; can be repeated", collect)
-		.option("--add <question>", "with --lesson: a question to add, such as voters/majority; can be repeated", collect)
-		.option("--withdraw <question>", "with --lesson: a question to withdraw; can be repeated", collect)
+		.option("--lesson <lesson>", "a corrected lesson, for the next edition; repeatable", collect)
+		.option("--add <question>", "with --lesson: a question to add, such as voters/majority; repeatable", collect)
+		.option("--withdraw <question>", "with --lesson: a question to withdraw; repeatable", collect)
 		.option("--same <numbers>", "with --lesson: the listed rewordings that mean the same, such as 1,3", collect)
 		.option(
 			"--key-was-wrong [question]",
-			"the question's new answer also marks earlier hand-ins; with --lesson, can be repeated",
+			"the question's new answer also marks earlier hand-ins; with --lesson, repeatable",
 			collect,
 		)
 		.option(
 			"--new-question [question]",
-			"earlier hand-ins keep the question's earlier answer; with --lesson, can be repeated",
+			"earlier hand-ins keep the question's earlier answer; with --lesson, repeatable",
 			collect,
 		)
 		.option("--earlier <n>", "correct or decide on this listed earlier version of the question", Number)
@@ -97,48 +97,40 @@ export function addMarkCommand({ program, terminal, finish }: CommandContext): v
 		.argument("[folder]", "folder or archive with hand-ins")
 		.description("run hand-ins again and mark them")
 		.requiredOption("--key <file>", "the key of the assignment")
-		.requiredOption(
-			"--out <file>",
-			"the table of marks, as .csv or .xlsx; everything else is put into a folder beside it",
-		)
+		.requiredOption("--out <file>", "the marks, as .csv or .xlsx; everything else goes into a folder beside it")
 		.option("--for <name>", gradebookNames.join(", "), "table")
-		.option("--fill <file>", "a gradebook that you have downloaded, to fill in the marks")
+		.option("--fill <file>", "a downloaded gradebook to fill in")
 		.option("--column <heading>", "the column of --fill that gets the points")
 		.option("--overwrite", "replace points that were entered by hand in --fill")
 		.option("--roster <file>", "the class list: a downloaded gradebook, or a CSV or .xlsx table with name and number")
 		.option("--with-answers", "release the answers in the feedback, without waiting for the deadline; is remembered")
 		.option("--without-answers", "keep the answers out of the feedback, even after the deadline; is remembered")
-		.option("--assign <file=student>", "say whose hand-in a file is; can be repeated", collect, [])
+		.option("--assign <file=student>", "say whose hand-in a file is; repeatable", collect, [])
 		.option(
 			"--set <student=points>",
-			"override a total, or with student:lesson/question one answer; can be repeated",
+			"override a total, or with student:lesson/question one answer; repeatable",
 			collect,
 			[],
 		)
-		.option(
-			"--keep <student>",
-			"keep your decisions that wait for review; a student or all; can be repeated",
-			collect,
-			[],
-		)
+		.option("--keep <student>", "keep your decisions that wait for review; a student or all; repeatable", collect, [])
 		.option(
 			"--criterion <criterion=points>",
-			"set the points of a criterion, such as lesson/question:A=1.5; can be repeated",
+			"set the points of a criterion, such as lesson/question:A=1.5; repeatable",
 			collect,
 			[],
 		)
 		.option(
 			"--criterion-text <criterion=text>",
-			"add a criterion (lesson/question=TEXT), or reword one (lesson/question:A=TEXT); can be repeated",
+			"add a criterion (lesson/question=TEXT), or reword one (lesson/question:A=TEXT); repeatable",
 			collect,
 			[],
 		)
-		.option("--accept <student>", "accept the partners in a hand-in; a student or all; can be repeated", collect, [])
-		.option("--reject <student>", "reject the partners in a hand-in; a student or all; can be repeated", collect, [])
+		.option("--accept <student>", "accept the partners in a hand-in; a student or all; repeatable", collect, [])
+		.option("--reject <student>", "reject the partners in a hand-in; a student or all; repeatable", collect, [])
 		.option("--late-penalty <amount>", "such as 10%, 10%/day, 2 or 2/day (points); none removes it")
 		.option("--grace <time>", "a grace period for the whole class, such as 15min or 2h; none removes it")
-		.option("--extend <student=days>", "give an extension, in days or unlimited; can be repeated", collect, [])
-		.option("--late <student=days>", "say how many days late a hand-in is; can be repeated", collect, [])
+		.option("--extend <student=days>", "give an extension, in days or unlimited; repeatable", collect, [])
+		.option("--late <student=days>", "days by which a hand-in is late; repeatable", collect, [])
 		.option("--missing <rule>", "points of students without a submission: blank (at first) or zero")
 		.option("--anonymous <state>", "on hides the students' names; off shows them again")
 		.option("--attempt <rule>", "the attempt that counts: best (at first) or latest");

@@ -59,7 +59,7 @@ const progressIntervalMs = 2_000;
 export function addExportCommand({ program, terminal, finish }: CommandContext): void {
 	program
 		.command("export")
-		.argument("<files...>", "session files, or folders with session files")
+		.argument("<files...>", "session files, or their folders")
 		.description("export a saved run for other programs")
 		.requiredOption(
 			"--format <name>",
@@ -69,8 +69,8 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 		.option("--force", "replace an existing file")
 		.option("--from <time>", "first time, such as 5s")
 		.option("--to <time>", "last time")
-		.option("--node <name>", "only events of this node; also web-* or @region; can be repeated", collect, [])
-		.option("--kind <kind>", "only this kind of event, or control, network or node; can be repeated", collect, [])
+		.option("--node <name>", "only events of this node; also web-* or @region; repeatable", collect, [])
+		.option("--kind <kind>", "only this kind of event, or control, network or node; repeatable", collect, [])
 		.option("--search <line>", "only events that match, such as 'node=web-3 kind=message text~/503/'")
 		.option(
 			"--at <time>",
@@ -82,14 +82,14 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 		)
 		.option(
 			"--every-event",
-			"svg-timeline: draw every event instead of the states of the nodes, as --kind, --search and a logical --order also do",
+			"svg-timeline: draw events instead of states, as --kind, --search and a logical --order do",
 		)
 		.option("--theme <name>", "colours of drawings: light or dark (default: light)")
 		.option(
 			"--order <name>",
 			"order of svg-timeline: time, causal (Lamport time) or vector (vector clocks) (default: time)",
 		)
-		.option("--no-why", "html: do not run the lab again to find the causes of failures")
+		.option("--no-why", "html: leave out the search for causes")
 		.option("--notes", "replay: include the notes")
 		.option("--branch <n>", "branch (default: 0, the main branch)")
 		.option("--salvage", "read the undamaged part of a damaged file")

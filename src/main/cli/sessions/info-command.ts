@@ -30,7 +30,7 @@ interface InfoFlags extends ReadFlags {
 export function addInfoCommand({ program, terminal, finish }: CommandContext): void {
 	program
 		.command("info")
-		.argument("<files...>", "session files, or folders with session files")
+		.argument("<files...>", "session files, or their folders")
 		.description("show what is in a session file")
 		.option("--json", "print JSON")
 		.option("--salvage", "read the undamaged part of a damaged file")

@@ -35,7 +35,7 @@ const exitCodeByResult: { readonly [result in VerifyResult]: ExitCode } = {
 export function addVerifyCommand({ program, terminal, finish }: CommandContext): void {
 	program
 		.command("verify")
-		.argument("<files...>", "session files, or folders with session files")
+		.argument("<files...>", "session files, or their folders")
 		.description("run saved runs again and compare all events")
 		.option("--executor <name>", "threads or inline; same result", "inline")
 		.option("--json", "print JSON")

@@ -39,10 +39,7 @@ import { type WatchSignals, watchTest } from "./test-watch.ts";
 export function addTestCommand({ program, terminal, finish }: CommandContext): void {
 	const command = program
 		.command("test")
-		.argument(
-			"[file...]",
-			"your program in Python, JavaScript or TypeScript, a .wasm file, or your design; with --bin, the arguments of the command",
-		)
+		.argument("[file...]", "your program, .wasm file or design; with --bin, the command's arguments")
 		.description("test a program with a Maelstrom workload or against an exercise, or a design against its task");
 	addTestOptions(command).action(async (args: readonly string[], flags: TestFlags) => {
 		const request = resolveRequest({ args, flags });

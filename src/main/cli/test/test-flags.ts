@@ -21,7 +21,7 @@ const labOptions = {
 	workload: ["-w, --workload <name>", workloadNames.join(", ")],
 	nodeCount: ["--node-count <n>", "nodes that run the program (default: 5)"],
 	nodes: ["--nodes <names>", "the names of the nodes instead, with commas (default: n0, n1 and so on)"],
-	node: ["-n, --node <name>", "the name of one node; can be repeated"],
+	node: ["-n, --node <name>", "the name of one node; repeatable"],
 	nodesFile: ["--nodes-file <file>", "a file with the name of a node on each line"],
 	concurrency: ["--concurrency <n>", "clients: a number, or 2n for two per node (default: 1n, for lin-kv 2n)"],
 	timeLimit: ["--time-limit <seconds>", "how long the clients send requests, in simulation time (default: 60)"],
@@ -85,17 +85,17 @@ export function addTestOptions(command: Command): Command {
 		else command.option(flags, help);
 	for (const flags of Object.values(ignoredOptions)) command.addOption(new Option(flags).hideHelp());
 	return command
-		.option("--exercise <name>", "run the test of an exercise instead of a workload: its name, or a lesson file")
+		.option("--exercise <name>", "an exercise's name or lesson file, instead of a workload")
 		.option("--level <id>", "with --exercise: test only this level")
 		.option(
 			"--bin <command>",
 			"run this program as real processes, in real time and outside the sandbox; a .wasm file runs in the sandbox",
 		)
 		.addOption(
-			new Option(
-				"--root <folder>",
-				"the folder that the program's imports must stay in (default: that of the program)",
-			).conflicts(["bin", "exercise"]),
+			new Option("--root <folder>", "the folder that imports must stay in (default: the program's)").conflicts([
+				"bin",
+				"exercise",
+			]),
 		)
 		.option(
 			"--seeds <n>",
@@ -103,16 +103,16 @@ export function addTestOptions(command: Command): Command {
 		)
 		.addOption(new Option("--test-count <n>").hideHelp().conflicts("seeds"))
 		.option("--seed <n>", "first seed: a whole number or random (default: 1)")
-		.option("--at <line>", 'add a command to every run, such as "6s crash n1 for 2s"; can be repeated', collect, [])
+		.option("--at <line>", 'add a command to every run, such as "6s crash n1 for 2s"; repeatable', collect, [])
 		.option("--max-events <n>", "events for each run (default: depends on the size of the test)")
 		.option("--threads <n>", "seeds at once (default: one for each core)")
 		.option("--log-stderr", "print the log lines of the nodes")
-		.option("--log-net-send", "print each message when it is sent")
-		.option("--log-net-recv", "print each message when it is received")
+		.option("--log-net-send", "print each sent message")
+		.option("--log-net-recv", "print each received message")
 		.option("--picture <file>", "draw the anomaly of failed transactions as an SVG file")
 		.option("--save <file>", "save the failing run as a session, or else the last run")
-		.option("--force", "replace an existing session or picture")
-		.option("--watch", "test again whenever the program or a file that it imports is saved")
+		.option("--force", "replace an existing file")
+		.option("--watch", "test again whenever one of the program's files is saved")
 		.option("--json", "print the result as JSON")
 		.option(...libraryOption);
 }
