@@ -81,7 +81,7 @@ describe("the search", () => {
 		["how many points is an exercise worth", "docs/teachers/marking.md#1-make-the-assignment"],
 		["print debug console.log", "docs/students/troubleshooting.md#runs-and-programs"],
 		["undo my code", "docs/students/troubleshooting.md#runs-and-programs"],
-		["keep data after a crash", "docs/reference/programs.md#disk"],
+		["keep data after a crash", "docs/reference/programs.md#disk-data-after-a-crash"],
 		["lost the key", "docs/teachers/marking.md#if-you-lose-the-key"],
 		["Moodle: gradebook without answers", "docs/teachers/marking.md#7-return-the-marks"],
 		["Remove the class from this computer", "docs/teachers/marking.md#remove-a-class-from-this-computer"],
