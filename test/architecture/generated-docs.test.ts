@@ -29,7 +29,8 @@ test.each([
 		"| `server` | The node that gives the tickets. | a node | required |",
 		"| `period` | The time between two tickets. | at least 1ms | `1s` |",
 		"| `timeout` | How long the client waits for an answer. | at least 1ms | `500ms` |",
-		"| `endless` | Users can take a ticket. Free play switches it on. | `on`, `off` | `off` |",
+		"",
+		"In free play (`endless: on`), users can take a ticket.",
 	];
 	expect(regenerate(page("| old |"), pages)).toBe(page(rows.join("\n")));
 	expect(countWords(page("| old |")).written).toBe(8);
@@ -40,8 +41,8 @@ test("settings that a table higher on the page describes are named, and not desc
 	const page = regenerate(marker("player") + marker("audience"), pages);
 	expect(page.match(/^\| `buffer` \|/gm)).toHaveLength(1);
 	expect(page).toMatch(/^`audience` also has .*`buffer`.*, which work as in `player`\.$/m);
-	// The two services give this key different meanings.
-	expect(page.match(/^\| `endless` \|/gm)).toHaveLength(2);
+	// The two services give `endless` different meanings.
+	expect(new Set(page.match(/^In free play .*/gm)).size).toBe(2);
 	expect(regenerate(marker("audience"), pages)).toMatch(/^\| `buffer` \|/m);
 });
 

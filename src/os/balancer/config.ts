@@ -15,7 +15,7 @@ export const balancerSettings = [
 	{
 		key: "servers",
 		label: "Servers",
-		help: "The servers that get the requests: node names, patterns such as web-* or roles such as role:web.",
+		help: "The servers that get the requests, such as web-* or role:web.",
 		type: { kind: "servers" },
 		default: balancerDefaults.servers,
 		isBasic: true,
@@ -58,7 +58,7 @@ export const balancerSettings = [
 	{
 		key: "loadFactor",
 		label: "Load factor",
-		help: "The highest load of a server with consistent hashing, as a multiple of the mean load.",
+		help: "The highest load of a server, as a multiple of the mean.",
 		onlyWith: { key: "algorithm", choices: ["consistent-hash"] },
 		type: { kind: "number", from: 1.01, to: 1_000, allowsOff: true },
 		default: 1.25,
@@ -74,7 +74,7 @@ export const balancerSettings = [
 	{
 		key: "trackKeys",
 		label: "Track keys",
-		help: "Whether the balancer publishes which server answers for each visitor or path, and when that changes.",
+		help: "Whether the balancer publishes which server answers for each visitor or path.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "off",
 		neverCures: "all",
@@ -90,7 +90,7 @@ export const balancerSettings = [
 	{
 		key: "healthTimeout",
 		label: "Health check timeout",
-		help: "The longest wait for the answer to a health check.",
+		help: "The longest wait for a health check.",
 		type: { kind: "duration", from: "1us", to: "1h" },
 		default: "200ms",
 		isTimeout: true,
@@ -192,7 +192,7 @@ export const balancerSettings = [
 	{
 		key: "slowStart",
 		label: "Slow start",
-		help: "The time until a server that is up again gets its full share.",
+		help: "The time until a recovered server gets its full share.",
 		type: { kind: "duration", from: "0us", to: "1d" },
 		default: "5s",
 	},

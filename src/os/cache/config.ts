@@ -8,7 +8,7 @@ export const cacheSettings = [
 	{
 		key: "size",
 		label: "Size",
-		help: "The number of items that fit. A full cache removes the least recently used one.",
+		help: "How many items fit. A full cache removes the least recently used.",
 		type: { kind: "integer", from: 1, to: 100_000, unit: "items" },
 		default: cacheDefaults.size,
 		isBasic: true,
@@ -24,7 +24,7 @@ export const cacheSettings = [
 	{
 		key: "leases",
 		label: "Leases",
-		help: "Whether the cache refuses a value that was requested before the item's last invalidation.",
+		help: "Whether the cache refuses a value requested before the item's last invalidation.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "on",
 		isBasic: true,
@@ -32,14 +32,14 @@ export const cacheSettings = [
 	{
 		key: "warm",
 		label: "Items at the start",
-		help: "The number of items that the cache already holds when the run begins. After a restart it is empty.",
+		help: "The number of items cached when the run begins. A restart empties the cache.",
 		type: { kind: "integer", from: 0, to: 100_000, unit: "items" },
 		default: 0,
 	},
 	{
 		key: "staleLimit",
 		label: "Stale for at most",
-		help: "How long after a write the check cache.boundedStaleness accepts the old version. It does not affect the cache.",
+		help: "How long after a write the check cache.boundedStaleness accepts the old version.",
 		type: { kind: "duration", from: "1ms", to: "1d" },
 		defaultText: "the time to live",
 	},

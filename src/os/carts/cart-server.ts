@@ -40,7 +40,7 @@ const settings = [
 		type: {
 			kind: "choice",
 			choices: ["memory", "database"],
-			labels: { memory: "in the memory of this server", database: "in the database, which the lab must run" },
+			labels: { memory: "in this server's memory", database: "in the database, which the lab must run" },
 		},
 		default: "database",
 		isBasic: true,
@@ -73,14 +73,14 @@ const settings = [
 	{
 		key: "requestsMax",
 		label: "Requests at a time",
-		help: "Requests processed at a time; others are answered with 503.",
+		help: "Requests processed at a time; others get 503.",
 		type: { kind: "integer", from: 1, to: 100_000, unit: "requests" },
 		default: 1_000,
 	},
 	{
 		key: "cartsMax",
 		label: "Carts in memory",
-		help: "Carts in memory; further ones are answered with 507.",
+		help: "Carts in memory; further ones get 507.",
 		onlyWith: { key: "carts", choices: ["memory"] },
 		type: { kind: "integer", from: 1, to: 100_000, unit: "carts" },
 		default: 10_000,

@@ -71,7 +71,7 @@ const settings = [
 	{
 		key: "target",
 		label: "Target",
-		help: "The node that receives the requests of the shop. If there are several, the next one is tried when one fails.",
+		help: "The node that receives the shop's requests. With several, the next is tried when one fails.",
 		type: { kind: "node", allowsMany: true },
 		isRequired: true,
 		isBasic: true,

@@ -94,7 +94,7 @@ export const leadSettings = [
 	{
 		key: "patience",
 		label: "Patience",
-		help: "How long the lead waits for a worker. It asks once more, then it considers the worker dead.",
+		help: "How long the lead waits for a worker. After a second try, it considers the worker dead.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "400ms",
 		isBasic: true,

@@ -16,7 +16,7 @@ export const crowdSettings = [
 	{
 		key: "target",
 		label: "Target",
-		help: "The node that receives the requests. If there are several, the next one is tried when one fails.",
+		help: "The node that receives the requests. With several, the next is tried when one fails.",
 		type: { kind: "node", allowsMany: true },
 		isRequired: true,
 		isBasic: true,
@@ -89,7 +89,7 @@ export const crowdSettings = [
 	{
 		key: "burstFactor",
 		label: "Burst factor",
-		help: "The rate of a burst is this many times the normal one.",
+		help: "A burst's rate, as a multiple of the normal one.",
 		onlyWith: { key: "shape", choices: ["burst"] },
 		type: { kind: "number", from: 1, to: 1_000 },
 		default: 5,
@@ -97,7 +97,7 @@ export const crowdSettings = [
 	{
 		key: "start",
 		label: "Start after",
-		help: "The time from the start of the node until the first visitor can arrive.",
+		help: "The time from the node's start until visitors can arrive.",
 		type: { kind: "duration", from: "0us" },
 		default: "0us",
 	},
@@ -126,7 +126,7 @@ export const crowdSettings = [
 	{
 		key: "callIds",
 		label: "Call ids",
-		help: "Whether a request has an id that its retries repeat, so that a web server executes it only once.",
+		help: "Whether retries repeat the request's id, so that a web server executes it only once.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "off",
 	},
@@ -155,7 +155,7 @@ export const crowdSettings = [
 	{
 		key: "workShape",
 		label: "Shape of the CPU time",
-		help: "With meanWork: the distribution of the CPU time. For the shapes see web-server.",
+		help: "With meanWork: the distribution of the CPU time, as in web-server.",
 		type: { kind: "choice", choices: workShapes },
 		default: "constant",
 	},

@@ -29,7 +29,7 @@ export const clientSettings = [
 	{
 		key: "period",
 		label: "Request every",
-		help: "The time between two requests; 0us: the client only sends what it is asked to.",
+		help: "The time between two requests; 0us: only when asked.",
 		type: { kind: "duration", from: "0us", to: "1h" },
 		default: "100ms",
 		isBasic: true,
@@ -37,7 +37,7 @@ export const clientSettings = [
 	{
 		key: "readRatio",
 		label: "Share of reads",
-		help: "The share of its own requests that are reads; the others are writes.",
+		help: "The share of its own requests that are reads.",
 		type: { kind: "number", from: 0, to: 1 },
 		default: 0.5,
 		isBasic: true,
@@ -53,7 +53,7 @@ export const clientSettings = [
 	{
 		key: "readOwnWrites",
 		label: "Read own writes",
-		help: "A server answers a read only if it has got as far as this client's last write.",
+		help: "A server answers a read only if it has this client's last write.",
 		type: onOff,
 		default: "off",
 		isBasic: true,
@@ -62,7 +62,7 @@ export const clientSettings = [
 	{
 		key: "monotonicReads",
 		label: "Monotonic reads",
-		help: "A server answers a read only if it has got as far as the server of this client's last read.",
+		help: "A server answers a read only if it is not behind this client's last read.",
 		type: onOff,
 		default: "off",
 		neverCures: ["off"],
@@ -70,7 +70,7 @@ export const clientSettings = [
 	{
 		key: "replica",
 		label: "Replica",
-		help: "The server that gets the reads for the keys of its shard.",
+		help: "The server that gets the reads for its shard.",
 		onlyWith: { key: "readFrom", choices: ["replica"] },
 		type: { kind: "node" },
 		defaultText: "a random replica for each read",
@@ -85,7 +85,7 @@ export const clientSettings = [
 	{
 		key: "fill",
 		label: "Fill at the start",
-		help: "The client writes each of its keys once when it starts for the first time.",
+		help: "The client writes each of its keys at its first start.",
 		type: onOff,
 		default: "off",
 	},
@@ -106,7 +106,7 @@ export const clientSettings = [
 	{
 		key: "lasts",
 		label: "Stop after",
-		help: "The client sends no requests of its own after this time.",
+		help: "The client's own requests end after this time.",
 		type: { kind: "duration", from: "0us", to: "100000h" },
 		default: "100000h",
 	},

@@ -38,7 +38,7 @@ export const serverSettings = [
 	{
 		key: "replicasMin",
 		label: "Replicas needed",
-		help: "The primary refuses writes if fewer replicas than this have answered within the replica timeout.",
+		help: "The primary refuses writes if fewer replicas have answered within the replica timeout.",
 		type: { kind: "integer", from: 0, to: 100, unit: "replicas" },
 		default: 0,
 		isBasic: true,
@@ -63,7 +63,7 @@ export const serverSettings = [
 	{
 		key: "confirmReads",
 		label: "Confirm reads",
-		help: "Reads return only writes that enough replicas have, and the primary first checks with them that it has not been replaced.",
+		help: "Reads return only writes that enough replicas have, and the primary first checks that it still leads.",
 		onlyWith: { key: "acknowledge", choices: ["one-replica", "in-sync"] },
 		type: onOff,
 		default: "on",
@@ -71,21 +71,21 @@ export const serverSettings = [
 	{
 		key: "deduplicate",
 		label: "Deduplicate",
-		help: "A repeated write gets the stored answer, and is not executed again.",
+		help: "A repeated write only gets the stored answer.",
 		type: onOff,
 		default: "on",
 	},
 	{
 		key: "period",
 		label: "Heartbeat every",
-		help: "The time between two heartbeats of the primary. Writes are sent to the replicas at once.",
+		help: "The time between two heartbeats of the primary. Writes are sent at once.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "100ms",
 	},
 	{
 		key: "logKept",
 		label: "Log length",
-		help: "The number of entries that a server keeps. A replica that is further behind needs a full copy.",
+		help: "The entries that a server keeps. A replica further behind needs a full copy.",
 		type: { kind: "integer", from: 1, to: 10_000, unit: "entries" },
 		default: 1_000,
 	},
@@ -99,7 +99,7 @@ export const serverSettings = [
 	{
 		key: "copyWork",
 		label: "CPU time to copy a key",
-		help: "What a key costs the sender and the receiver, in a full copy or when it moves to another shard.",
+		help: "What a key costs both sender and receiver, in a full copy or a move between shards.",
 		type: { kind: "duration", from: "1us", to: "1s" },
 		default: "1ms",
 	},
@@ -141,7 +141,7 @@ export const monitorSettings = [
 	{
 		key: "promote",
 		label: "Promote",
-		help: "Which of the servers that answer becomes the primary after a failure.",
+		help: "Which reachable server becomes the primary after a failure.",
 		type: {
 			kind: "choice",
 			choices: ["most-advanced", "in-sync", "first"],
@@ -157,7 +157,7 @@ export const monitorSettings = [
 	{
 		key: "timeout",
 		label: "Timeout",
-		help: "The time without an answer of the primary until a replica is promoted.",
+		help: "A replica is promoted once the primary is silent this long.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "1s",
 		isBasic: true,
@@ -166,7 +166,7 @@ export const monitorSettings = [
 	{
 		key: "acrossRegions",
 		label: "Promote across regions",
-		help: "A replica can be promoted even if it is in another region than the first primary.",
+		help: "A replica outside the first primary's region can be promoted.",
 		type: onOff,
 		default: "on",
 		neverCures: ["on"],

@@ -66,7 +66,7 @@ export const deadlockSettings = [
 	{
 		key: "patience",
 		label: "Patience",
-		help: "How long a node waits before it searches for a deadlock, and before it searches again.",
+		help: "The wait before each search for a deadlock.",
 		onlyWith: { key: "detector", choices: ["probes", "timeout"] },
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "200ms",

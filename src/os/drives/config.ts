@@ -60,14 +60,14 @@ export const driveNodeSettings = [
 	{
 		key: "megabytesPerByte",
 		label: "Scale",
-		help: "The real size that one byte of such a message stands for.",
+		help: "The real size of one byte of such a message.",
 		type: { kind: "number", from: 0.01, to: 1_000_000, unit: "megabytes" },
 		default: 50,
 	},
 	{
 		key: "spares",
 		label: "Spare drives",
-		help: "The number of spare drives: the last ones of the node.",
+		help: "How many of the node's last drives are spares.",
 		type: { kind: "integer", from: 0, to: 1_000, unit: "drives" },
 		default: 0,
 		isBasic: true,
@@ -75,7 +75,7 @@ export const driveNodeSettings = [
 	{
 		key: "replaceAfter",
 		label: "Replace after",
-		help: "The time from the failure of a drive until a spare replaces it.",
+		help: "The time until a spare replaces a failed drive.",
 		type: { kind: "duration", from: "1s", to: "1000d" },
 		default: "7d",
 	},
@@ -163,7 +163,7 @@ export const coordinatorSettings = [
 	{
 		key: "patience",
 		label: "Dead after",
-		help: "The time without a heartbeat until a node is considered dead.",
+		help: "A node that is silent this long is considered dead.",
 		type: { kind: "duration", from: "1s", to: "365d" },
 		default: "36h",
 		isTimeout: true,
@@ -171,7 +171,7 @@ export const coordinatorSettings = [
 	{
 		key: "repairTimeout",
 		label: "Repair timeout",
-		help: "The time until a repair is ordered again, if its node no longer reports it.",
+		help: "A repair that its node no longer reports is ordered again after this time.",
 		onlyWith: { key: "repair", choices: ["on"] },
 		type: { kind: "duration", from: "1s", to: "365d" },
 		default: "7d",

@@ -108,7 +108,7 @@ const settings = [
 		type: {
 			kind: "choice",
 			choices: ["on", "off"],
-			labels: { off: "each viewer causes a request, even for a segment that is already being loaded" },
+			labels: { off: "each viewer causes a request" },
 		},
 		default: "on",
 		isBasic: true,
@@ -138,7 +138,7 @@ const settings = [
 	{
 		key: "requestsMax",
 		label: "Requests at a time",
-		help: "Requests processed at a time; others are answered with 503.",
+		help: "Requests processed at a time; others get 503.",
 		type: { kind: "integer", from: 1, to: 100_000, unit: "requests" },
 		default: 1_000,
 	},

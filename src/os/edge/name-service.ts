@@ -37,7 +37,7 @@ const settings = [
 	{
 		key: "servers",
 		label: "Servers",
-		help: "The servers of this name: node names, patterns or roles.",
+		help: "The servers of this name.",
 		type: { kind: "servers" },
 		default: "role:door",
 		isBasic: true,
@@ -87,7 +87,7 @@ const settings = [
 	{
 		key: "healthTimeout",
 		label: "Health check timeout",
-		help: "The longest wait for the answer to a health check.",
+		help: "The longest wait for a health check.",
 		onlyWith: { key: "healthChecks", choices: ["on"] },
 		type: { kind: "duration", from: "1us", to: "1h" },
 		default: "200ms",

@@ -87,7 +87,7 @@ const settings = [
 	{
 		key: "renditions",
 		label: "Renditions",
-		help: "Versions of each film, each with half the bit rate of the one before.",
+		help: "Versions of each film, each with half the previous bit rate.",
 		type: { kind: "integer", from: 1, to: renditionsMax },
 		default: 1,
 	},
@@ -101,7 +101,7 @@ const settings = [
 	{
 		key: "requestsMax",
 		label: "Requests at a time",
-		help: "Requests processed at a time; others are answered with 503.",
+		help: "Requests processed at a time; others get 503.",
 		type: { kind: "integer", from: 1, to: 100_000, unit: "requests" },
 		default: 500,
 	},

@@ -33,7 +33,7 @@ export const electionSettings = [
 	{
 		key: "checkPeriod",
 		label: "Check the leader every",
-		help: "The time between two checks whether the leader answers.",
+		help: "The time between two checks of the leader.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "500ms",
 		isBasic: true,

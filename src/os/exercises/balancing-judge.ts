@@ -37,14 +37,14 @@ const settings = [
 	{
 		key: "crashes",
 		label: "Crashes",
-		help: "Crashes during work hit requests that the backends have already begun. They catch programs that check the health before each request and retry too little. Crashes one by one also come while another backend is down, and need 9 s more. Repeated crashes hit one backend several times, and catch programs that leak a little on each timeout. Each choice includes the earlier ones.",
+		help: "Each choice includes the earlier ones. Crashes during work catch programs that rely on health checks and retry too little. Crashes one by one come while another backend is down, and need 9 s more. Repeated crashes of one backend catch programs that leak on each timeout.",
 		type: { kind: "choice", choices: ["before-requests", "also-during-work", "also-one-by-one", "also-repeated"] },
 		default: "before-requests",
 	},
 	{
 		key: "outage",
 		label: "Long outage",
-		help: "In some runs, backends stay down for this long. This catches a program that gives up on them. Let the run last 3 s beyond the end of the outage.",
+		help: "In some runs, backends stay down this long, to catch a program that gives up on them. Let the run last 3 s beyond that.",
 		type: { kind: "duration", from: "1s" },
 	},
 ] as const satisfies readonly Setting[];

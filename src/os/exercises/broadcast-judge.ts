@@ -32,7 +32,7 @@ const settings = [
 	{
 		key: "losses",
 		label: "Losses",
-		help: "A one-way loss hits a node that still hears the others, and a loss by value only the messages with one broadcast. They catch programs that take a heartbeat or a ping for an acknowledgement. Each choice includes the earlier ones.",
+		help: "Each choice includes the earlier ones. Losses in one direction, or of one broadcast's messages, catch programs that take a heartbeat or a ping for an acknowledgement.",
 		type: { kind: "choice", choices: ["both-ways", "also-one-way", "also-by-value"] },
 		default: "both-ways",
 	},

@@ -31,7 +31,7 @@ const settings = [
 	{
 		key: "polls",
 		label: "Polls",
-		help: "After it cuts a link of the leader, the judge can ask the node at the other end more often. This catches a lease that the other nodes do not respect.",
+		help: "After cutting a link of the leader, the judge can poll its other end more often, to catch a lease that others do not respect.",
 		type: { kind: "choice", choices: ["regular", "also-after-cuts"] },
 		default: "regular",
 		isBasic: true,

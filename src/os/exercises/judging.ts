@@ -10,7 +10,7 @@ export const judgeTimer = "exercise.wait";
 export const settledSetting = {
 	key: "settled",
 	label: "Settled at",
-	help: "From this time on, all faults are over and the program must make progress.",
+	help: "From this time on, faults are over and the program must make progress.",
 	type: { kind: "duration", from: "0us" },
 	default: "3s",
 	isBasic: true,
@@ -29,7 +29,7 @@ export const nodesSetting = {
 export const raceRunsSetting = {
 	key: "runs",
 	label: "Runs",
-	help: "With also-races, some runs repeat one sequence of faults instead of drawing new ones. It aims at a race that random faults rarely hit.",
+	help: "With also-races, some runs repeat one sequence of faults, for a race that random faults rarely hit.",
 	type: { kind: "choice", choices: ["rounds", "also-races"] },
 	default: "rounds",
 } as const satisfies Setting;

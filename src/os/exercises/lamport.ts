@@ -31,7 +31,7 @@ const settings = [
 	{
 		key: "streak",
 		label: "Streak",
-		help: "Some runs end with this many events in quick succession: local events of one node, or its sends and their receives. A restart near their end catches a program that adds a margin instead of saving its clock.",
+		help: "Some runs end with this many events in quick succession: local events of one node, or its sends and their receives.",
 		type: { kind: "integer", from: 2, to: 1_000 },
 		onlyWith: { key: "rules", choices: ["strict"] },
 	},

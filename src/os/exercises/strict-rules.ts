@@ -12,7 +12,7 @@ export const ruleSettings = [
 	{
 		key: "rules",
 		label: "Rules",
-		help: "Basic rules demand progress only after the faults. Strict rules draw the schedule from the seed, and demand progress whenever no fault prevents it.",
+		help: "Basic rules demand progress only after the faults. Strict rules demand it whenever no fault prevents it, on a random schedule.",
 		type: { kind: "choice", choices: ["basic", "strict"] },
 		default: "basic",
 		isBasic: true,

@@ -29,7 +29,7 @@ export const balancerSetting = {
 export const burstGapSetting = {
 	key: "burstGap",
 	label: "Gap in a burst",
-	help: "The longest time between two requests of a burst. Shorter bursts more often show that a restart is noticed late.",
+	help: "The longest gap within a burst. Shorter bursts more often show that a restart is noticed late.",
 	type: { kind: "duration", from: "2ms" },
 	default: "12ms",
 } as const satisfies Setting;

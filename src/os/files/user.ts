@@ -77,7 +77,7 @@ const settings = [
 	{
 		key: "patience",
 		label: "Patience",
-		help: "The time after which a request gives up. A call to the store that has begun still runs to its end.",
+		help: "A request gives up after this time, but finishes its current call to the store.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "20s",
 	},

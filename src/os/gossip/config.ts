@@ -42,7 +42,7 @@ export const gossipSettings = [
 	{
 		key: "interest",
 		label: "Lose interest after",
-		help: "A member stops after this number of calls in a row to members that already knew the rumour; 0: never.",
+		help: "A member stops after this many calls in a row to informed members; 0: never.",
 		type: { kind: "integer", from: 0, to: 100, unit: "calls" },
 		default: 0,
 	},

@@ -10,7 +10,7 @@ export const clocksSettings = [
 	{
 		key: "stamp",
 		label: "Clock",
-		help: "The clock that decides which of two writes is the later one.",
+		help: "The clock that decides which write is later.",
 		type: { kind: "choice", choices: stampKinds },
 		default: "hybrid",
 		isBasic: true,
@@ -18,7 +18,7 @@ export const clocksSettings = [
 	{
 		key: "writes",
 		label: "Writes",
-		help: "The number of writes that the member makes by itself.",
+		help: "The writes that the member makes by itself.",
 		type: { kind: "integer", from: 0, to: 1_000_000, unit: "writes" },
 		default: 20,
 		isBasic: true,

@@ -134,7 +134,7 @@ export const clientSettings = [
 	{
 		key: "writesPerKey",
 		label: "Writes per key",
-		help: "The mean number of writes after which a new key replaces a key.",
+		help: "The mean number of writes until a key is replaced.",
 		type: { kind: "integer", from: 1, to: 100_000 },
 		default: 16,
 		onlyWith: { key: "workload", choices: keyPoolWorkloads },
@@ -150,7 +150,7 @@ export const clientSettings = [
 	{
 		key: "consistencyModels",
 		label: "Consistency models",
-		help: "The guarantees that the transactions must give, such as read-committed or serializable.",
+		help: "The transactions' guarantees, such as read-committed or serializable.",
 		type: { kind: "texts" },
 		default: defaultConsistencyModel,
 		onlyWith: { key: "workload", choices: transactionWorkloads },
@@ -158,7 +158,7 @@ export const clientSettings = [
 	{
 		key: "crashClients",
 		label: "Time between client crashes",
-		help: "The mean time until a client forgets its offsets and asks for the committed ones. 0s turns this off.",
+		help: "The mean time until a client forgets its offsets and asks for the committed ones; 0s: never.",
 		type: { kind: "duration", from: "0us" },
 		default: "30s",
 		onlyWith: { key: "workload", choices: ["kafka"] },

@@ -41,7 +41,7 @@ const settings = [
 	{
 		key: "after",
 		label: "Error after",
-		help: "The time from the start of the node to the error.",
+		help: "The time from the node's start to the error.",
 		type: { kind: "duration", from: "0s" },
 		default: "3s",
 		isBasic: true,
@@ -49,7 +49,7 @@ const settings = [
 	{
 		key: "lives",
 		label: "Starts with the error",
-		help: "The number of starts with the error; afterwards the program works correctly.",
+		help: "The number of starts that have the error.",
 		type: { kind: "integer", from: 0, to: 1_000_000, unit: "starts" },
 		default: 1,
 	},

@@ -12,7 +12,7 @@ export const mutexSettings = [
 	{
 		key: "algorithm",
 		label: "Algorithm",
-		help: "How members agree on who may enter the critical section.",
+		help: "How members agree on who may enter.",
 		type: { kind: "choice", choices: mutexAlgorithms },
 		default: "ricart-agrawala",
 		isBasic: true,

@@ -37,7 +37,7 @@ export const proposerSettings = [
 	{
 		key: "proposes",
 		label: "Proposes",
-		help: "When the proposer begins by itself. Once it has begun, it tries until a majority accepts.",
+		help: "When the proposer begins by itself. It then tries until a majority accepts.",
 		type: { kind: "choice", choices: ["repeatedly", "once", "on-request"] },
 		default: "repeatedly",
 		isBasic: true,
@@ -45,7 +45,7 @@ export const proposerSettings = [
 	{
 		key: "start",
 		label: "First proposal after",
-		help: "The time from the node's boot to its first proposal, unless it waits for a request.",
+		help: "The time from the node's boot to its first unrequested proposal.",
 		type: { kind: "duration", from: "0s" },
 		default: "1s",
 	},
@@ -60,7 +60,7 @@ export const proposerSettings = [
 	{
 		key: "pause",
 		label: "Pause between the phases",
-		help: "How long the proposer takes to send accept once it has its promises, as if it were busy.",
+		help: "How long the proposer waits between its promises and sending accept.",
 		type: { kind: "duration", from: "0s" },
 		default: "0s",
 	},
@@ -75,7 +75,7 @@ export const proposerSettings = [
 	{
 		key: "backoff",
 		label: "Longest wait before a retry",
-		help: "After a failed ballot, the proposer waits a random time up to this one.",
+		help: "The longest random wait after a failed ballot.",
 		type: { kind: "duration", from: "0s", to: "1h" },
 		default: "500ms",
 		isBasic: true,

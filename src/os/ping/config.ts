@@ -17,7 +17,7 @@ export const pingSettings = [
 	{
 		key: "peers",
 		label: "Peers",
-		help: "A list of the names of nodes to ping.",
+		help: "The nodes to ping.",
 		type: { kind: "nodes" },
 		defaultText: "none",
 		isBasic: true,
@@ -33,7 +33,7 @@ export const pingSettings = [
 	{
 		key: "timeout",
 		label: "Timeout",
-		help: "A ping without an answer counts as lost after this time.",
+		help: "An unanswered ping counts as lost after this time.",
 		type: { kind: "duration", from: "1us" },
 		default: "1s",
 		isBasic: true,

@@ -10,7 +10,7 @@ export const queueSettings = [
 	{
 		key: "visibility",
 		label: "Visibility timeout",
-		help: "A message that is not acknowledged within this time is delivered again.",
+		help: "An unacknowledged message is delivered again after this time.",
 		type: { kind: "duration", from: "1ms", to: "1d" },
 		default: "2s",
 		isBasic: true,
@@ -19,7 +19,7 @@ export const queueSettings = [
 	{
 		key: "deliveriesMax",
 		label: "Deliveries at most",
-		help: "After this many deliveries without an acknowledgement, a message goes to the dead-letter queue; 0: never.",
+		help: "A message goes to the dead-letter queue after this many unacknowledged deliveries; 0: never.",
 		type: { kind: "integer", from: 0, to: 1_000, unit: "deliveries" },
 		default: 5,
 		isBasic: true,
@@ -27,7 +27,7 @@ export const queueSettings = [
 	{
 		key: "capacity",
 		label: "Capacity",
-		help: "The number of messages that fit, including dead letters. A full queue refuses new ones.",
+		help: "How many messages fit, including dead letters. A full queue refuses new ones.",
 		type: { kind: "integer", from: 1, to: rangeLimitMax, unit: "messages" },
 		default: queueDefaults.capacity,
 		isBasic: true,
@@ -72,7 +72,7 @@ export const workerSettings = [
 	{
 		key: "idempotent",
 		label: "Idempotent",
-		help: "Whether the worker skips the effect of a message that has already had it.",
+		help: "Whether the worker skips an effect that is already saved.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "on",
 		isBasic: true,
@@ -88,7 +88,7 @@ export const workerSettings = [
 	{
 		key: "calls",
 		label: "Calls",
-		help: "The web servers that the worker calls before it saves the effect. If a call fails, so does the message.",
+		help: "The web servers that it calls before saving the effect. If a call fails, so does the message.",
 		type: { kind: "servers" },
 		defaultText: "none",
 	},

@@ -55,7 +55,7 @@ export const quorumSettings = [
 	{
 		key: "readRepair",
 		label: "Read repair",
-		help: "Whether nodes that answer a read with older versions receive the newest ones.",
+		help: "Whether a read updates the nodes that have older versions.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "on",
 	},
@@ -69,14 +69,14 @@ export const quorumSettings = [
 	{
 		key: "handoff",
 		label: "Hinted handoff every",
-		help: "The time between two tries to deliver hints, which are versions stored for other nodes; 0us: none.",
+		help: "The time between two tries to deliver versions stored for other nodes (hints); 0us: none.",
 		type: { kind: "duration", from: "0us", to: "1h" },
 		default: "500ms",
 	},
 	{
 		key: "timeout",
 		label: "Timeout",
-		help: "How long to wait for the answer of a node.",
+		help: "The longest wait for a node's answer.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "100ms",
 		isTimeout: true,
@@ -84,7 +84,7 @@ export const quorumSettings = [
 	{
 		key: "places",
 		label: "Positions on the ring",
-		help: "The number of positions of each node on the ring.",
+		help: "The positions of each node on the ring.",
 		type: { kind: "integer", from: 1, to: 1_000, unit: "positions" },
 		default: placesDefault,
 	},

@@ -37,7 +37,7 @@ const settings = [
 	{
 		key: "think",
 		label: "Pause",
-		help: "The pause between an answer and the next request; 0us: the client only sends what it is asked to.",
+		help: "The pause between an answer and the next request; 0us: only when asked.",
 		type: { kind: "duration", from: "0us", to: "1000h" },
 		default: "0us",
 		isBasic: true,
@@ -52,7 +52,7 @@ const settings = [
 	{
 		key: "timeout",
 		label: "Timeout",
-		help: "How long the client waits for the answer to a request.",
+		help: "How long the client waits for an answer.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "3s",
 	},

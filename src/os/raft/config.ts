@@ -9,7 +9,7 @@ export const raftSettings = [
 	{
 		key: "electionTimeout",
 		label: "Election timeout",
-		help: "A follower without messages from a leader starts an election after this time, plus a random part.",
+		help: "A follower starts an election after this time without a leader, plus a random part.",
 		type: { kind: "duration", from: "1ms", to: "1h" },
 		default: "150ms",
 		isBasic: true,
@@ -41,7 +41,7 @@ export const raftSettings = [
 	{
 		key: "compactEntries",
 		label: "Snapshot after",
-		help: "The number of entries in the log after which a snapshot is made.",
+		help: "A snapshot is made after this many entries.",
 		type: { kind: "integer", from: 1, to: 1_000_000, unit: "entries" },
 		default: 1_000,
 	},
@@ -83,7 +83,7 @@ export const raftSettings = [
 		type: {
 			kind: "choice",
 			choices: ["on", "off"],
-			labels: { off: "a server that was disconnected increases the term and disturbs the others when it returns" },
+			labels: { off: "a returning server disturbs the others with a higher term" },
 		},
 		default: "on",
 	},
@@ -101,11 +101,11 @@ export const raftSettings = [
 	{
 		key: "checkQuorum",
 		label: "Check quorum",
-		help: "Whether a leader steps down when no majority has answered it for an election timeout.",
+		help: "Whether a leader steps down after an election timeout without a majority's answer.",
 		type: {
 			kind: "choice",
 			choices: ["on", "off"],
-			labels: { off: "a leader that is cut off stays the leader until it hears of a newer term" },
+			labels: { off: "it leads until it hears of a newer term" },
 		},
 		default: "on",
 	},
@@ -123,7 +123,7 @@ export const raftSettings = [
 	{
 		key: "quorum",
 		label: "Quorum",
-		help: "The number of votes and copies that is enough; 0: a majority. Less than a majority is an error.",
+		help: "How many votes and copies are enough; 0: a majority. Fewer are an error.",
 		type: { kind: "integer", from: 0, to: 100, unit: "servers" },
 		default: 0,
 	},

@@ -13,7 +13,7 @@ export const searchSettings = [
 	{
 		key: "servers",
 		label: "Servers",
-		help: "Node names, patterns such as server-* or roles such as role:search. Each server has one part of the index.",
+		help: "The servers, each with one part of the index.",
 		type: { kind: "servers" },
 		default: "role:search",
 		isBasic: true,
@@ -36,7 +36,7 @@ export const searchSettings = [
 	{
 		key: "repeatAfter",
 		label: "Repeat after",
-		help: "The percentile of the usual duration after which a request is sent again.",
+		help: "The percentile of the usual duration after which a request is repeated.",
 		type: { kind: "choice", choices: ["off", "p50", "p90", "p95", "p99"] },
 		default: "off",
 		isBasic: true,
@@ -73,7 +73,7 @@ export const searchServerSettings = [
 	{
 		key: "usual",
 		label: "Usual duration",
-		help: "The mean duration of an answer. The shortest takes half as long, the longest 1.5 times as long.",
+		help: "The mean duration of an answer, which varies by half in each direction.",
 		type: { kind: "duration", from: "10us", to: "1h" },
 		default: "10ms",
 		isBasic: true,

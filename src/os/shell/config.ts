@@ -48,14 +48,14 @@ export const shellSettings = [
 	{
 		key: "target",
 		label: "Shop",
-		help: "The node that receives the requests of the command cart. If there are several, the next one is tried when one fails.",
+		help: "The node that receives the requests of cart. With several, the next is tried when one fails.",
 		type: { kind: "node", allowsMany: true },
 		defaultText: "the first balancer",
 	},
 	{
 		key: "unix",
 		label: "Unix commands",
-		help: "The shell has the commands of an ordinary computer, with texts, directories, pipes and processes.",
+		help: "The shell has the commands of an ordinary computer.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "off",
 	},

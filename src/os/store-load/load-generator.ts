@@ -53,7 +53,7 @@ const settings = [
 	{
 		key: "swapRatio",
 		label: "Share of swaps",
-		help: "The share of requests that are swaps. All other requests are writes.",
+		help: "The share of requests that are swaps. The rest are writes.",
 		type: { kind: "number", from: 0, to: 1 },
 		default: 0.2,
 	},

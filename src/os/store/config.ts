@@ -18,7 +18,7 @@ export const storeSettings = [
 	{
 		key: "capacityBytes",
 		label: "Capacity",
-		help: "The maximum size of all keys and values; beyond it the store is full.",
+		help: "The maximum size of all keys and values.",
 		type: { kind: "integer", from: 1, to: 1_000_000_000, unit: "bytes" },
 		default: 16_777_216,
 	},

@@ -53,7 +53,7 @@ export const timeSettings = [
 	{
 		key: "tolerance",
 		label: "Tolerance",
-		help: "A clock that differs more than this from the master's is left out of the mean.",
+		help: "The mean leaves out a clock that differs more from the master's.",
 		onlyWith: { key: "algorithm", choices: ["berkeley"] },
 		type: { kind: "duration", from: "1us", to: "1d" },
 		default: "1s",

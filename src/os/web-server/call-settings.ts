@@ -27,7 +27,7 @@ export const callSettings = [
 	{
 		key: "database",
 		label: "Database",
-		help: "Whether a GET reads an item of the database with a primary, and a POST writes it.",
+		help: "Whether a GET reads an item of the database, and a POST writes it.",
 		type: {
 			kind: "choice",
 			choices: ["none", "primary", "replica"],
@@ -55,7 +55,7 @@ export const callSettings = [
 	{
 		key: "cacheTimeout",
 		label: "Cache timeout",
-		help: "The longest wait for the cache. A request to the cache is not repeated.",
+		help: "The longest wait for the cache, which is asked only once.",
 		onlyWith: withDatabase,
 		type: { kind: "duration", from: "1us", to: "1h" },
 		default: "100ms",
@@ -89,7 +89,7 @@ export const callSettings = [
 	{
 		key: "pool",
 		label: "Connection pool",
-		help: "The calls that can be in progress to each dependency; 0: no limit.",
+		help: "Calls at a time to each dependency; 0: no limit.",
 		type: { kind: "integer", from: 0, to: 10_000, unit: "connections" },
 		default: 0,
 		isBasicWith: dependencyKeys,
@@ -97,7 +97,7 @@ export const callSettings = [
 	{
 		key: "poolWait",
 		label: "Wait for a connection",
-		help: "How long a call waits for a connection of a full pool before it fails.",
+		help: "How long a call waits for a full pool before it fails.",
 		type: { kind: "duration", from: "0us", to: "1h" },
 		defaultText: "the call timeout",
 		isTimeout: true,
@@ -127,7 +127,7 @@ export const callSettings = [
 	{
 		key: "breaker",
 		label: "Circuit breaker",
-		help: "Whether calls to a dependency that keeps failing are refused for a while.",
+		help: "Whether calls to a failing dependency are refused for a while.",
 		type: onOff,
 		default: "off",
 		isBasicWith: dependencyKeys,
@@ -159,7 +159,7 @@ export const callSettings = [
 	{
 		key: "healthCheck",
 		label: "Health check",
-		help: "What the server tests before it says that it is healthy.",
+		help: "What a health check tests.",
 		type: {
 			kind: "choice",
 			choices: ["shallow", "deep"],

@@ -44,7 +44,7 @@ export const webServerSettings = [
 	{
 		key: "queueLimit",
 		label: "Queue limit",
-		help: "Requests that can wait for a worker; others are answered with 503 at once.",
+		help: "Requests that can wait for a worker; others get 503.",
 		type: { kind: "integer", from: 0, to: 1_000_000, unit: "requests" },
 		default: 1_000,
 		isBasic: true,
@@ -52,14 +52,14 @@ export const webServerSettings = [
 	{
 		key: "healthWork",
 		label: "CPU time of a health check",
-		help: "The CPU time of the answer to a health check.",
+		help: "The CPU time of a health check.",
 		type: { kind: "duration", from: "1us", to: "1s" },
 		default: "50us",
 	},
 	{
 		key: "publish",
 		label: "Publish the queue",
-		help: "Whether the server publishes the fact web.queue whenever its queue changes or it has executed a request.",
+		help: "Whether the server publishes the fact web.queue after each change.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "off",
 		neverCures: "all",
@@ -67,7 +67,7 @@ export const webServerSettings = [
 	{
 		key: "publishReplies",
 		label: "Publish the remembered replies",
-		help: "Whether the server publishes the fact web.reply for each request with a call id.",
+		help: "Whether each request with a call id publishes the fact web.reply.",
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "off",
 		neverCures: "all",

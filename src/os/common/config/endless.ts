@@ -3,12 +3,14 @@ import type { PlainValue } from "../../../shared/codec.ts";
 import { asMap } from "../../../shared/encoding/plain-value.ts";
 import type { Setting } from "../../../shared/lab/settings.ts";
 
+export const endlessNote = "Free play switches it on.";
+
 /** @param help what the service does when the setting is on */
 export function endlessSetting(help: string) {
 	return {
 		key: "endless",
 		label: "Endless",
-		help: `${help} Free play switches it on.`,
+		help: `${help} ${endlessNote}`,
 		type: { kind: "choice", choices: ["on", "off"] },
 		default: "off",
 	} as const satisfies Setting;
