@@ -70,6 +70,16 @@ test("tasks that were taken over no longer continue once their program has faile
 	expect(sentences.at(-1)).not.toContain("continue");
 });
 
+test("the tasks that finish together with their program still count as finished", () => {
+	const lines = [
+		"echo 'import time, multiprocessing as m' > a.py",
+		`echo 'if __name__ == "__main__": m.Pool(23).map(time.sleep, [8] * 23, 1)' >> a.py`,
+	];
+	const sentences = sentencesOf(40, [[3, askLine(lines.join("; "))], typed(6, "python a.py"), [12, "crash @rack-a"]]);
+	expect(sentences.join("\n")).toContain("Its 8 tasks continue");
+	expect(sentences.at(-1)).toContain("Its 8 tasks finished");
+});
+
 test("a process continues on another machine", () => {
 	expect(sentencesOf(14, [typed(3, "primes 1000000 &"), [6, "crash a1"]]).slice(-2)).toEqual([
 		"Status: a1 is down. Its process stands still, and the user has seen no error.",

@@ -8,6 +8,7 @@ import { computerOf } from "../../../shared/view/computer-parts.ts";
 import { quorumCause } from "../../common/quorum-narration.ts";
 import { isRunning } from "../../common/work.ts";
 import { copyHeld, copyMoving } from "../../files/fact-names.ts";
+import { jobRecorded } from "../../jobs/fact-names.ts";
 import { lineTyped } from "../fact-names.ts";
 import { watchFullDisks } from "./full-disks.ts";
 import { isFinished, Processes, type TaskChange, type TaskRecord } from "./processes.ts";
@@ -42,6 +43,8 @@ export class ExperienceNarration {
 	readonly #processes: Processes;
 	/** By the id of the task. Those that are done stay until the user's next line. */
 	readonly #takeovers = new RecentMap<string, Handover>();
+	/** The takeovers of a program that has ended. A task delivers its result before its record says that it is done. */
+	#unconfirmed = new Map<string, Handover>();
 	readonly #backups = new RecentMap<string, Handover>();
 	/** By machine and part, the copies that the system has made since the latest fault or repair. */
 	readonly #newCopies = new RecentMap<string, { readonly machine: string; isStored: boolean }>();
@@ -78,6 +81,12 @@ export class ExperienceNarration {
 		run.watchQuorum(() => describeObstacle(run, laptops));
 		watchFullDisks(run);
 		run.onFact(lineTyped, (line, source) => this.#onLine(line, source));
+		run.onFact(jobRecorded, ({ id, state }) => {
+			const takeover = this.#unconfirmed.get(id);
+			if (takeover === undefined || state !== "done") return;
+			this.#takeovers.set(id, { ...takeover, isDone: true });
+			this.#publish();
+		});
 		run.onSpan("files.save", ({ isOk, attributes }, { node }) => {
 			if (isOk || !laptops.includes(node) || attributes().error !== "full") return;
 			this.#noSpaceCount++;
@@ -103,6 +112,7 @@ export class ExperienceNarration {
 		if (state === "ioError" || state === "done") this.#hasSucceededSinceError = state === "done";
 		if (state === "ioError" || state === "interrupted")
 			this.#aborted = { fromUs: Math.max(0, atUs - Math.round(tookUs)), endUs: atUs };
+		this.#unconfirmed = new Map([...this.#takeovers].filter(([, { task, isDone }]) => !isDone && !this.#isAlive(task)));
 		this.#forget(({ task, isDone }) => (isDone ? state === "running" : !this.#isAlive(task)));
 		this.#publish();
 	}
@@ -114,6 +124,7 @@ export class ExperienceNarration {
 		for (const [id, { from }] of this.#takeovers) if (isBack(from)) this.#takeovers.delete(id);
 		for (const machine of this.#replaced) if (isBack(machine)) this.#replaced.delete(machine);
 		this.#forget(({ task, isDone }) => isDone || !this.#isAlive(task));
+		this.#unconfirmed.clear();
 		this.#newCopies.clear();
 		this.#countCores();
 		this.#publish();
