@@ -6,6 +6,7 @@ import "../../drawing/language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
 import type { Point } from "../../../drawing/geometry/points.ts";
+import { withoutOverrides } from "../../../drawing/text/direction.ts";
 import type { RowResult } from "../../../shared/batch/sweep-row.ts";
 import { runCount } from "../../../shared/batch/sweep-spec.ts";
 import { formatShare } from "../../../shared/batch/sweep-summary.ts";
@@ -316,9 +317,9 @@ function drawCaptions(ctx: CanvasRenderingContext2D, { title, layout, results }:
 	ctx.textBaseline = "middle";
 	ctx.fillStyle = ink;
 	ctx.font = `bold ${1.25 * chartFontPx}px ${sansFont}`;
-	ctx.fillText(title, width / 2, lineHeightPx, width);
+	ctx.fillText(withoutOverrides(title), width / 2, lineHeightPx, width);
 	ctx.font = `${chartFontPx}px ${sansFont}`;
-	ctx.fillText(plotSource(labTitle, layout.grid.seeds) + scope, width / 2, 2.25 * lineHeightPx, width);
+	ctx.fillText(plotSource(withoutOverrides(labTitle), layout.grid.seeds) + scope, width / 2, 2.25 * lineHeightPx, width);
 	const entries = [
 		[`● ${legend.passed}`, good],
 		[`× ${legend.failed}`, bad],

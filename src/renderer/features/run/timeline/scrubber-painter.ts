@@ -3,6 +3,7 @@
  * cursor. Repaints once something has moved by half a pixel.
  */
 
+import { withoutOverrides } from "../../../../drawing/text/direction.ts";
 import { computeTicks, xOf } from "../../../../drawing/time-scale.ts";
 import type { Period } from "../../../../shared/health/health.ts";
 import { measureTextWidth, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
@@ -251,7 +252,7 @@ export class ScrubberPainter implements Drawing {
 			for (const { text, fromUs, isPlanned = false } of rowLabels) {
 				context.font = isPlanned ? plannedLabelFont : labelFont;
 				context.fillStyle = isPlanned ? palette.soft : palette.bad;
-				context.fillText(text, this.#xAt(fromUs), row.textY);
+				context.fillText(withoutOverrides(text), this.#xAt(fromUs), row.textY);
 			}
 		}
 		context.lineWidth = 3;
