@@ -18,10 +18,8 @@ import {
 	type Step,
 	type TestReport,
 } from "./test-report.ts";
+import { selectTests, unbuiltProjects } from "./test-selection.ts";
 import { exitWithNpm } from "./under-npm.mjs";
-
-/** Vitest projects that can run without out/. */
-const unbuiltProjects = ["pure", "web", "web-isolated"];
 
 /** The user types paths relative to the current folder; Vitest expects them relative to the project. */
 function toProjectPath(argument: string): string {
@@ -98,9 +96,6 @@ async function runTests(plan: TestPlan, projects: readonly string[]): Promise<Te
 			: ["ignore", "pipe", "pipe", "ipc"];
 		const { ok, output } = await run("tests", command, stdio, "SIGTERM");
 		const results = readReport(reportPath);
-		// Vitest would list every file of the other tiers.
-		if (!ok && results.files.length + results.failed.length === 0)
-			return { ...results, failed: ["no test file matched (only npm run test:full finds *.slow.test.ts)"] };
 		if (!ok) process.stdout.write(output);
 		const report = plan.skipsByName ? results : failSkippedDesktopTests(results);
 		return ok || report.failed.length > 0 ? report : { ...report, failed: ["the test runner (see above)"] };
@@ -112,11 +107,17 @@ async function runTests(plan: TestPlan, projects: readonly string[]): Promise<Te
 async function runHere(plan: TestPlan): Promise<boolean> {
 	process.env.QUORATE_TIER = plan.tiers.join(",");
 	const startMs = performance.now();
+	const { needsBuild, unmatchedPaths } = await selectTests(plan.paths);
+	if (unmatchedPaths.length > 0) {
+		const hint = plan.tiers.includes("slow") ? "" : " Only npm run test:full finds *.slow.test.ts.";
+		process.stdout.write(`No test file has ${unmatchedPaths.join(" or ")} in its path.${hint}\n`);
+		return false;
+	}
 	const checks = plan.hasStaticChecks ? staticChecks.map(({ name, command }) => runStep(name, command)) : [];
-	const build = await runStep("build", [script("build.ts"), "--if-stale"]);
-	if (build.ok) process.env.QUORATE_IS_BUILT = "1";
-	const report = await runTests(plan, build.ok ? ["*"] : unbuiltProjects);
-	const steps = [build, ...(await Promise.all(checks))];
+	const build = needsBuild ? await runStep("build", [script("build.ts"), "--if-stale"]) : null;
+	if (build?.ok) process.env.QUORATE_IS_BUILT = "1";
+	const report = await runTests(plan, build?.ok ? ["*"] : unbuiltProjects);
+	const steps = [build, ...(await Promise.all(checks))].filter((step) => step !== null);
 	if (plan.hasTimings) process.stdout.write(formatCpuTimes(report) + formatOverBudget(report));
 	const failedSteps = steps.filter(({ ok }) => !ok);
 	for (const { name, output } of failedSteps) process.stdout.write(`\n--- ${name}\n${output.trimEnd()}\n`);

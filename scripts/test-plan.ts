@@ -13,6 +13,7 @@ const ownOptions = ["--deep", "--wine", "--timings"] as const;
 
 export interface TestPlan {
 	readonly tiers: readonly string[];
+	readonly paths: readonly string[];
 	/** Lint and the type checks. */
 	readonly hasStaticChecks: boolean;
 	readonly startsWine: boolean;
@@ -41,6 +42,7 @@ export async function planTests(mode: string, args: readonly string[], env: Node
 	const tiers = mode === "fast" && hasPaths ? ["fast", "gate"] : modeTiers;
 	return {
 		tiers: isDeep ? ["deep"] : tiers,
+		paths,
 		hasStaticChecks: tiers.includes("fast") && !isDeep && !hasPaths && isFirstShard,
 		startsWine: isGiven("--wine") && mode !== "wine",
 		hasTimings: isGiven("--timings"),

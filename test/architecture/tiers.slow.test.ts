@@ -27,10 +27,10 @@ test.each(["fast", "gate", "deep"])("the tier %s runs each of its files once", (
 	expect(listWithVitest(tier)).toEqual(selectFiles(files, [tier]).toSorted());
 });
 
-function npmTest(path: string): { readonly status: number | null; readonly output: string } {
+function npmTest(...paths: readonly string[]): { readonly status: number | null; readonly output: string } {
 	const { status, stdout, stderr } = spawnSync(
 		process.execPath,
-		[join(rootDirectory, "scripts/check.ts"), "fast", path],
+		[join(rootDirectory, "scripts/check.ts"), "fast", ...paths],
 		{
 			env: { ...process.env, INIT_CWD: rootDirectory, npm_config_deep: undefined, npm_config_timings: undefined },
 			encoding: "utf8",
@@ -39,14 +39,15 @@ function npmTest(path: string): { readonly status: number | null; readonly outpu
 	return { status, output: stdout + stderr };
 }
 
-test("a passing run prints a few lines and one total", () => {
+test("a passing run of pure tests builds nothing, and prints a few lines and one total", () => {
 	const { status, output } = npmTest("src/core/network");
-	expect(output).toMatch(/^Test files to run: \d+\n\nok +build .*\n.* s in all\n\d+ passed, 0 failed, 0 skipped\n$/);
+	expect(output).toMatch(/^Test files to run: \d+\n\n.* s in all\n\d+ passed, 0 failed, 0 skipped\n$/);
 	expect(status).toBe(0);
 });
 
-test("a path without tests fails, and names the command for slow files", () => {
-	const { status, output } = npmTest("lint-bans.slow");
+test("a path without tests fails, even beside one with tests, and names the command for slow files", () => {
+	const { status, output } = npmTest("src/core/network", "lint-bans.slow");
+	expect(output).toContain("lint-bans.slow");
 	expect(output).toContain("npm run test:full");
 	expect(output.length).toBeLessThan(500);
 	expect(status).toBe(1);
