@@ -51,26 +51,35 @@ export interface Clip {
 	readonly bytesMax: number;
 }
 
+/** The terminal shows ten lines of a command. */
+const writeProgram = `cat > primes.py <<'END'
+from multiprocessing import Pool
+def prime(n):
+  return all(n % d for d in range(2, int(n**0.5) + 1))
+def count(k):
+  return sum(map(prime, range(k, k + 1000)))
+if __name__ == "__main__":
+  print(sum(Pool().map(count, range(2, 240000, 1000))))
+END`;
+
 export const readmeClip: Clip = {
 	scene: {
 		lab: "one-computer",
 		isFreePlay: true,
 		seed: 42,
-		until: "22s",
+		until: "19s",
 		commands: [
-			'4s ask laptop "echo milk and eggs > notes.txt"',
-			'6s ask laptop "primes 1000000 &"',
-			"13s crash a1",
-			'18500ms ask laptop "top"',
-			'20s ask laptop "cat notes.txt"',
+			`4s ask laptop ${JSON.stringify(writeProgram)}`,
+			'6s ask laptop "python primes.py"',
+			"9500ms crash @rack-a",
 		],
-		readyText: "^milk and eggs$",
+		readyText: "^21221$",
 	},
 	from: "3.5s",
 	notes: [
-		{ at: "5500ms", node: "a4", text: "The user writes one text. Three machines keep a copy." },
-		{ at: "13200ms", node: "a1", text: "We crash the machine that runs the computation." },
-		{ at: "19500ms", node: "laptop", text: "It continues on another machine. The user notices nothing." },
+		{ at: "9s", node: "a4", text: "An ordinary Python program runs on the cores of all machines." },
+		{ at: "10s", node: "a1", text: "We crash a whole rack. The other two take over its tasks." },
+		{ at: "18s", node: "laptop", text: "The answer is right. The user has only waited longer." },
 	],
 	bytesMax: 1_500_000,
 };
