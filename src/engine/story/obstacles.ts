@@ -14,9 +14,12 @@ import type { RunReading } from "./run-reading.ts";
 function isStopped(arrow: StoryArrow, events: readonly DecodedEvent[], { plan }: RunReading): boolean {
 	const reachability = new Reachability(plan);
 	for (const event of events) reachability.apply(event);
-	const { from, to, fate, kind } = arrow;
+	const { from, to, fate, kind, loss } = arrow;
 	if (kind === "wait") return reachability.silencing(to, { observer: from }) !== null;
 	if (fate === "delivered") return reachability.on(to, "paused") !== null;
+	// The message never came as far as its receiver, whose state the drawing therefore does not show.
+	if (loss === "partition" || loss === "cut" || loss === "noRoute")
+		return reachability.blocking({ from, to }) !== null;
 	return reachability.on(to, "down", "paused") !== null || reachability.blocking({ from, to }) !== null;
 }
 

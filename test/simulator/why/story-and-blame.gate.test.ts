@@ -191,7 +191,7 @@ test.each([
 	["one-computer", 1934],
 ])("%s with seed %i has no story that lacks the fault which only aggravates its failure", async (lab, seed) => {
 	const { failures, contradictions } = compareStoriesWithBlame(await scheduleOf(lab, seed));
-	expect(failures.filter(({ withoutEach }) => withoutEach.length > 0)).not.toEqual([]);
+	expect(failures.filter(({ causes }) => causes.some((cause) => cause.length > 1))).not.toEqual([]);
 	expect(contradictions).toEqual([]);
 });
 
