@@ -38,6 +38,7 @@ import { drainTimer, leaseTimer, majorityTimer } from "./guards.ts";
 import { relayTimer } from "./power.ts";
 import { heartbeatTimer, serveSpan, silenceTimer, takeOverSpan } from "./server.ts";
 import { findOutTimer } from "./votes.ts";
+import { watchMissingParts } from "./wiring-narration.ts";
 
 const sentences = {
 	becameActive: ownership(`${who} became the active server`),
@@ -51,6 +52,8 @@ const sentences = {
 	voteRefused: omitted(ownership(`${who} refused to vote for ${whom}`)),
 	powerOffRequested: ownership(`${who} asked for ${whom} to be switched off`),
 	assumedOff: ownership(`${who} reported a server as switched off, although ${whom} had not confirmed it`),
+	unlinked: omitted(ownership(`${who} could not reach ${whom}, for lack of a link`)),
+	uncontrolled: omitted(ownership(`${who} could not have ${whom} switched off, for lack of a power controller (BMC)`)),
 	heartbeatsIgnored: timeout(`${who} began to ignore the heartbeats of ${whom}, whose times seemed too far off`),
 	fenced: ownership(`${who} refused a write from ${whom} that had an old token`),
 };
@@ -146,6 +149,10 @@ export const pairDecisions: DecisionNarrator<keyof typeof sentences> = {
 	start(run) {
 		tellRoles(run);
 		tellGuards(run);
+		watchMissingParts(run, {
+			onUnlinked: ({ to }) => run.decide("unlinked", { about: to }),
+			onUncontrolled: (server) => run.decide("uncontrolled", { about: server }),
+		});
 		run.onSpan(takeOverSpan, ({ isOk }) => {
 			if (!isOk) run.decide("takeoverFailed");
 		});

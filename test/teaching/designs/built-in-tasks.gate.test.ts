@@ -8,7 +8,8 @@ import { lessonIds } from "../../../src/main/teaching/lesson-catalog/lesson-cata
 import { testSpec } from "../../../src/shared/batch/test-spec.ts";
 import { testVerdict } from "../../../src/shared/batch/test-verdict.ts";
 import { designLevels, levelsBefore } from "../../../src/shared/design/levels.ts";
-import { explain, wordsOf } from "../../simulator/why/explain-inline.ts";
+import { reasonText } from "../../../src/shared/story/story.ts";
+import { explainSaved, saveRun, toldRunOf, withStories, wordsOf } from "../../simulator/why/explain-inline.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { edit } from "../lab-editor/editing.ts";
@@ -154,9 +155,17 @@ test("the report says why a machine stopped", () => {
 });
 
 describe("the explanation of a failed run", () => {
+	/** The answers with their stories. */
+	function explain(...run: Parameters<typeof saveRun>): string {
+		const saved = saveRun(...run);
+		const explanation = withStories(explainSaved(saved), toldRunOf(saved));
+		const reasons = explanation.failures.flatMap(({ story }) => story?.reasons ?? []);
+		return [wordsOf(explanation), ...reasons.map(reasonText)].join("\n");
+	}
+
 	function explainDesign(design: DesignCase, edit = (text: string): string => text): string {
 		const { seed, commands } = testDesign(design);
-		return wordsOf(explain(edit(designLab(design).text), { seed: seed!, typed: commands }));
+		return explain(edit(designLab(design).text), { seed: seed!, typed: commands });
 	}
 
 	test.each([
@@ -164,17 +173,17 @@ describe("the explanation of a failed run", () => {
 		["design-shop", "carts in the memory of any server", "only in its memory, and this request went to web-"],
 		["design-shop", "a database that nobody uses", "With “carts: database”"],
 		["design-shop", "carts in a missing database", "no node of this lab runs the store"],
-		["design-shop", "two database servers", "1 vote was in reach, and 2 are needed"],
+		["design-shop", "two database servers", "it has 1 vote and needs 2"],
 		["design-storage", "the starting design", "at least 2 must do so"],
-		["design-storage", "three name servers", "1 vote was in reach, and 2 are needed"],
-		["design-storage", "two block servers", "too few replicas"],
+		["design-storage", "three name servers", "it has 1 vote and needs 2"],
+		["design-storage", "two block servers", "a block is stored only on blocks-2 and blocks-1, which are down"],
 		["design-failover", "the starting design", "; server-2 had no link to server-1"],
-		["design-failover", "a witness for one server", "failed; server-1 had no link to witness-1"],
+		["design-failover", "a witness for one server", "server-1 could not reach witness-1, for lack of a link"],
 		["design-failover", "fencing tokens without heartbeats", "server-1 had no link to server-2"],
-		["design-failover", "only fencing tokens", "the active role was taken 4 times"],
+		["design-failover", "only fencing tokens", "The active role was taken 4 times"],
 		["design-failover", "a quorum without fencing tokens", "With “tokens: checked”"],
-		["design-failover", "crossed power controllers", "bmc-1 had no link to server-1"],
-		["design-failover", "one power controller", "server-2 could not be switched off"],
+		["design-failover", "crossed power controllers", "bmc-1 could not reach server-1, for lack of a link"],
+		["design-failover", "one power controller", "could not have server-2 switched off, for lack of a power controller"],
 	] as const)("of %s with %s says: %s", (task, title, clue) => {
 		expect(explainDesign(caseOf(task, title))).toContain(clue);
 	});
@@ -182,18 +191,18 @@ describe("the explanation of a failed run", () => {
 	test("names the write of a paused server, whether it overwrites an order or not", () => {
 		const { text } = designLab(caseOf("design-failover", "a quorum without fencing tokens"));
 		const writes = [1, 2, 3, 4, 5, 6]
-			.map((seed) => wordsOf(explain(text, { seed, typed: ["2s pause server-1 for 3s"] })))
-			.filter((words) => words.includes("two servers wrote"))
-			.map((words) => /overwrote an order|accepted a late write/.exec(words)?.[0]);
-		expect(new Set(writes)).toEqual(new Set(["overwrote an order", "accepted a late write"]));
+			.map((seed) => explain(text, { seed, typed: ["2s pause server-1 for 3s"] }))
+			.filter((words) => words.includes("server-1 was paused, and did not notice"))
+			.flatMap((words) => words.match(/overwrites an order|accepts both writers/g));
+		expect(new Set(writes)).toEqual(new Set(["overwrites an order", "accepts both writers"]));
 	});
 
 	test("does not take a partition or a cut for a missing link", () => {
 		const { text } = designLab(caseOf("design-failover", "only heartbeats"));
 		for (const fault of ["2s cut server-1 server-2", "2s partition {server-1} {server-2}"]) {
-			const words = wordsOf(explain(text, { typed: [fault] }));
-			expect(words).toContain("split brain");
-			expect(words).not.toContain("no link");
+			const words = explain(text, { typed: [fault] });
+			expect(words).toContain("Both servers are active");
+			expect(words).not.toMatch(/no link|lack of a link/);
 		}
 	});
 
