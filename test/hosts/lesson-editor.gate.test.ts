@@ -164,10 +164,7 @@ test("a draft of format 1 opens with its files, and two writers both keep theirs
 	expect((await client.call("drafts.list", {})).drafts).toEqual([]);
 });
 
-test.each([
-	["ring.png", 1],
-	["images/ring.png", 2],
-])("a draft with the picture %s has format %i", async (name, format) => {
+test.each(["ring.png", "images/ring.png"])("a draft keeps the picture %s in the newest format", async (name) => {
 	const document = { text: "", files: [{ name, bytes: Uint8Array.of(1) }], base: null };
 	const { draft } = await client.call("lessonEditor.writeDraft", {
 		draft: "pictures",
@@ -175,7 +172,7 @@ test.each([
 		title: "T",
 		document,
 	});
-	expect(JSON.parse(readFileSync(join(library, ".drafts", `lesson-${draft}.json`), "utf8")).version).toBe(format);
+	expect(JSON.parse(readFileSync(join(library, ".drafts", `lesson-${draft}.json`), "utf8")).version).toBe(2);
 	expect((await client.call("lessonEditor.readDraft", { draft })).found?.document.files[0]?.name).toBe(name);
 });
 

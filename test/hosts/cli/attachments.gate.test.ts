@@ -13,7 +13,6 @@ import {
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
 import { sha256Hex } from "../../../src/main/files/hash.ts";
-import { openSession } from "../../../src/main/session-store/reader.ts";
 import { attachmentBytesMax } from "../../../src/shared/plan/attachments.ts";
 import { binaryFile, downloadsIn, hashStartOf } from "../../support/hosts/attachments.ts";
 import { enterFolder, parseLastJson, type RunJson, runCli } from "../../support/hosts/command-line.ts";
@@ -164,8 +163,7 @@ describe("a download", () => {
 });
 
 describe("a session", () => {
-	test("has format 6 only with an attachment, and stores it once for all lines and branches", async () => {
-		await run("--save", "plain.quorate", "--until", "1s");
+	test("stores an attachment once for all lines and branches", async () => {
 		await run(...roundTrip, ...at("5s", "save ./budget.pdf"), "--save", "a.quorate");
 		const other = binaryFile(1_000, 2);
 		writeFileSync("other.bin", other);
@@ -187,12 +185,6 @@ describe("a session", () => {
 		expect(branch.err).toContain("a.quorate contains your files budget.pdf and other.bin");
 		expect(readdirSync("out")).toEqual(["other.bin"]);
 		expect(storedPaths("a.quorate")).toEqual([budget, other].map((bytes) => `attachments/${sha256Hex(bytes)}`));
-		const formats = ["plain", "a"].map((name) => {
-			const session = openSession(`${name}.quorate`);
-			session.close();
-			return session.formatVersion;
-		});
-		expect(formats).toEqual([5, 6]);
 		expect((await runCli(["verify", "a.quorate"])).code).toBe(0);
 		await runCli(["run", "--again", "a.quorate", "--branch", "1", "--save", "again.quorate"]);
 		expect(downloadsIn("again.quorate")).toEqual(downloadsIn("a.quorate", { branch: 1 }));

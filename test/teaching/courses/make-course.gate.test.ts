@@ -173,7 +173,8 @@ test("a reopened course keeps material that the library lacks, and an older file
 	author.add("lab", "ping");
 	author.plans.reopen(first);
 	const second = author.publish();
-	expect(second).toEqual({ ...first, edition: 2, items: [...first.items, { kind: "lab", id: "ping", title: "ping" }] });
+	const items = [...first.items, { kind: "lab", id: "ping", title: "ping" }];
+	expect(second).toEqual({ ...first, version: 6, edition: 2, items });
 	expect(author.plans.reopen(first).relation).toBe("older");
 	expect(author.publish()).toEqual(second);
 });

@@ -196,13 +196,12 @@ describe("an assignment", () => {
 			trustingTester,
 		);
 
-	test.each<[readonly ProgramLanguage[] | undefined, number, readonly string[]]>([
-		[undefined, 7, [counterCode.starter, pythonCounterCode.starter]],
-		[["python"], 7, [pythonCounterCode.starter]],
-		[["javascript"], 6, [counterCode.starter]],
-	])("with the languages %j has format %i, also after a new deadline", async (languages, version, starters) => {
+	test.each<[readonly ProgramLanguage[] | undefined, readonly string[]]>([
+		[undefined, [counterCode.starter, pythonCounterCode.starter]],
+		[["python"], [pythonCounterCode.starter]],
+		[["javascript"], [counterCode.starter]],
+	])("with the languages %j has their programs, also after a new deadline", async (languages, starters) => {
 		const key = withDeadline(await make(languages), "2027-01-15T23:59+01:00");
-		expect(key.assignment.version).toBe(version);
 		for (const each of [key.assignment.parts[0]?.cases[0]?.lesson ?? lesson, key.parts[0]?.cases[0] ?? lesson]) {
 			const programs = programBlocksOf(each.steps).flatMap(languageBlocks);
 			expect(programs.map((program) => starterCode(each, program))).toEqual(starters);
