@@ -5,7 +5,7 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver, openRun } = setUpWindow();
 
-test("a line typed in the past appears at once, and returns to the prompt if its branch is cancelled", async () => {
+test("lines typed in the past appear at once, and one Cancel returns them all to the prompt", async () => {
 	const { page } = driver;
 	await openRun({ lab: "one-computer", freePlay: true, time: "590s" });
 	// The trailing run is past this time, so the branch repeats everything.
@@ -15,13 +15,17 @@ test("a line typed in the past appears at once, and returns to the prompt if its
 	await prompt.fill("echo hello");
 	await prompt.press("Enter");
 	await page.locator(".terminal-unfinished", { hasText: "echo hello" }).waitFor();
+	for (const line of ["pwd", "date"]) {
+		await prompt.fill(line);
+		await prompt.press("Enter");
+	}
 	await page
 		.locator(".run-mode", { hasText: /Branching.*%/ })
 		.getByRole("button", { name: "Cancel" })
 		.click();
-	await expect.poll(() => prompt.inputValue(), eventually).toBe("echo hello");
+	await expect.poll(() => prompt.inputValue(), eventually).toBe("echo hello\npwd\ndate");
 	expect(await page.locator(".terminal-unfinished, .notice.is-fault").count()).toBe(0);
 
 	await prompt.press("Enter");
-	await page.getByRole("log").getByText("hello", { exact: true }).waitFor();
+	await page.getByRole("log").getByText(/^hello$/m).waitFor();
 });

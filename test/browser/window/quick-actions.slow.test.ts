@@ -64,6 +64,20 @@ async function remarksOf(app: AppController, count: number): Promise<readonly st
 	return (await untilState(store, ({ remarks }) => remarks.length >= count)).remarks.map(({ text }) => text);
 }
 
+test("Continue goes on with the shown branch, although another one is being recorded", async () => {
+	const first = await startRaft(1_000_000);
+	await current(first).command("crash server-1");
+	await runTo(first, 2_000_000);
+	await current(first).commands.undo();
+	const app = new AppController({ client });
+	await untilState(app.store, ({ connection }) => connection === "open");
+	await app.openSession(current(first).state.run.session, 0);
+	await current(app).commands.resume();
+	expect(errorsOf(app)).toEqual([]);
+	expect(current(app).state.run).toMatchObject({ mode: "paused", virtualUs: 2_000_000 });
+	expect(await linesOf(current(app))).toEqual(["crash server-1"]);
+});
+
 test("a second Undo during the first undoes the command before, and Redo returns step by step", async () => {
 	const app = await startRaft(1_000_000);
 	await current(app).command("crash server-1");

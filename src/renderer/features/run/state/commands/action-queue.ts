@@ -44,10 +44,15 @@ export class ActionQueue<Run> {
 		}, key);
 	}
 
+	/** The latest is answered first, so typed lines that each return to the front of the prompt keep their order. */
+	dropWaiting(): void {
+		for (const dropped of [...this.#waiting].reverse()) dropped.resolve(undefined);
+		this.#waiting.clear();
+	}
+
 	/** Drops the waiting actions, because the user has left their run. New ones do not wait for the one in progress. */
 	clear(): void {
-		for (const dropped of this.#waiting) dropped.resolve(undefined);
-		this.#waiting.clear();
+		this.dropWaiting();
 		this.#queue = new SerialQueue();
 	}
 }

@@ -43,6 +43,7 @@ export interface RunCommandsDependencies {
 	seekNow(atUs: number): void;
 	/** See `ActionQueue.addForRun`. */
 	inTurn<Result>(action: (commands: RunCommands) => Promise<Result>, key?: string): Promise<Result | undefined>;
+	dropWaitingActions(): void;
 	/** The commands of the run that is shown now. */
 	shown(): RunCommands | undefined;
 }
@@ -243,13 +244,17 @@ export class RunCommands {
 		await this.#dependencies.inTurn(async (commands) => {
 			const { run, undone } = commands.#state;
 			if (canBeResumed(run))
-				await commands.#handOver("repeating", async () => ({ ...(await commands.#continue(run)), undone }));
+				await commands.#handOver("repeating", async () => ({
+					...(await commands.#continueOrBranch([], false)),
+					undone,
+				}));
 		});
 	}
 
-	/** Gives up the branch or continuation that is being prepared. It does not wait its turn, which comes after that. */
+	/** Gives up the branch or continuation that is being prepared, and the actions that wait for it. */
 	async cancelReplay(): Promise<void> {
-		const { host } = this.#dependencies;
+		const { host, dropWaitingActions } = this.#dependencies;
+		dropWaitingActions();
 		await host.attempt(host.client.call("runs.cancelReplays", { runId: this.#id }));
 	}
 
@@ -309,7 +314,7 @@ export class RunCommands {
 			return willPlay ? { ...successor, message: "" } : successor;
 		} catch (error) {
 			// Another branch is being recorded. Only branching takes the file over from it.
-			if (error instanceof QuorateError && error.code === "session-locked") return this.#branchWith(lines);
+			if (error instanceof QuorateError && error.code === "session-locked") return this.#branchWith(lines, null);
 			throw error;
 		}
 	}
