@@ -319,7 +319,12 @@ function drawCaptions(ctx: CanvasRenderingContext2D, { title, layout, results }:
 	ctx.font = `bold ${1.25 * chartFontPx}px ${sansFont}`;
 	ctx.fillText(withoutOverrides(title), width / 2, lineHeightPx, width);
 	ctx.font = `${chartFontPx}px ${sansFont}`;
-	ctx.fillText(plotSource(withoutOverrides(labTitle), layout.grid.seeds) + scope, width / 2, 2.25 * lineHeightPx, width);
+	ctx.fillText(
+		plotSource(withoutOverrides(labTitle), layout.grid.seeds) + scope,
+		width / 2,
+		2.25 * lineHeightPx,
+		width,
+	);
 	const entries = [
 		[`● ${legend.passed}`, good],
 		[`× ${legend.failed}`, bad],

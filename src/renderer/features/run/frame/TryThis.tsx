@@ -21,7 +21,10 @@ import { offerFeedOf } from "./offer-feed.ts";
 const labels = strings.freePlay;
 
 export function TryThis({ freePlay }: { readonly freePlay: FreePlayPlan }): ReactElement {
-	const isInStory = useStore(useRun().story.store, ({ open, origin }) => open !== null && origin !== null);
+	const isInStory = useStore(
+		useRun().story.store,
+		({ open, untold, origin }) => (open ?? untold) !== null && origin !== null,
+	);
 	return (
 		<section className={isInStory ? "free-play is-in-story" : "free-play"} aria-label={labels.title}>
 			<div className="free-play-advice" role="status">

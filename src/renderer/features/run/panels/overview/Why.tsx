@@ -10,7 +10,10 @@ import { useFaultSections } from "./use-fault-sections.ts";
 const labels = strings.overview.story;
 
 export function Why(): ReactElement {
-	const { open, untold, asked } = useStore(useRun().story.store, (state) => state);
+	const { story, causes } = useRun();
+	const { open, untold, asked } = useStore(story.store, (state) => state);
+	const isStopped = useStore(causes.store, ({ status }) => status === "stopped");
+	const awaited = isStopped ? labels.unconfirmed : labels.awaited;
 	const sections = useFaultSections(open ?? untold, { hasStory: open !== null });
 	// It outlasts a story, which a visit to a step ends.
 	const fold = useFold();
@@ -28,7 +31,7 @@ export function Why(): ReactElement {
 			)}
 			{untold !== null && (
 				<>
-					<UntoldFailure subject={untold.subject} note={untold.isWithheld ? labels.withheld : labels.awaited} />
+					<UntoldFailure subject={untold.subject} note={untold.isWithheld ? labels.withheld : awaited} />
 					<Faults sections={sections} fold={fold}>
 						<OtherFailures open={untold} />
 					</Faults>
