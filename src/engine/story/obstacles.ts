@@ -18,8 +18,7 @@ function isStopped(arrow: StoryArrow, events: readonly DecodedEvent[], { plan }:
 	if (kind === "wait") return reachability.silencing(to, { observer: from }) !== null;
 	if (fate === "delivered") return reachability.on(to, "paused") !== null;
 	// The message never came as far as its receiver, whose state the drawing therefore does not show.
-	if (loss === "partition" || loss === "cut" || loss === "noRoute")
-		return reachability.blocking({ from, to }) !== null;
+	if (loss === "partition" || loss === "cut" || loss === "noRoute") return reachability.blocking({ from, to }) !== null;
 	return reachability.on(to, "down", "paused") !== null || reachability.blocking({ from, to }) !== null;
 }
 

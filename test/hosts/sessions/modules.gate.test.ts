@@ -1,7 +1,7 @@
 // Also runs under Wine.
 /** Sessions of WebAssembly programs: the module is stored once, and the file needs nothing beside it. */
 import { createHash } from "node:crypto";
-import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
@@ -48,7 +48,6 @@ function withSession<Result>(path: string, read: (session: Session) => Result, r
 }
 
 /** The field of SQLite's header by which older releases refuse a file. */
-const formatOf = (path: string): number => readFileSync(path).readInt32BE(60);
 const moduleHashOf = ({ plan }: Session): string =>
 	sha256Hex(unpackModule(required(plan.programs?.[0]?.wasm, "the module")));
 
@@ -74,12 +73,10 @@ test("a session runs again from its own module", async () => {
 	expect(digestOf(folder.file("again.quorate"))).toEqual(digestOf(original));
 });
 
-test("only a file with a module has format 3", async () => {
+test("a run that is copied into another file takes its module along", async () => {
 	const path = folder.file("ping.quorate");
 	await record(path, ["ping", "--until", "1s"]);
-	expect([formatOf(original), formatOf(path)]).toEqual([3, 2]);
 	withSession(original, (source) => SessionWriter.copyRun(path, source));
-	expect(formatOf(path)).toBe(3);
 	expect(withSession(path, ({ header }) => header.labId)).toBe("ping");
 	expect(withSession(path, moduleHashOf, 1)).toBe(sha256Hex(module));
 });

@@ -154,7 +154,8 @@ describe("a released hand-in restores the answers that marking reads from it", (
 	test.each(paths)("%s", (name) => {
 		const path = join(fixtures, name);
 		// The key of format 14 is also the sample of a backup with marks.
-		const keyName = readdirSync(dirname(path)).find((file) => file.endsWith(".key.json")) ?? "../../marking/backup-9.key.json";
+		const keyName =
+			readdirSync(dirname(path)).find((file) => file.endsWith(".key.json")) ?? "../../marking/backup-9.key.json";
 		const key = readKeyFile(join(dirname(path), keyName));
 		const backup = required(readHandInBackup(path), "a hand-in");
 		const { store, transfer } = new Computer();
