@@ -181,6 +181,7 @@ export interface VerifyOptions {
 /**
  * Re-runs a branch that another version recorded. Most changes to a service affect only some of its runs.
  * @returns null if the events differ, or if this version cannot run the plan
+ * @throws QuorateError `not-here` if only this host cannot run it
  */
 export async function tryReproduce(
 	session: Session,
@@ -194,7 +195,7 @@ export async function tryReproduce(
 		return verification.kind === "same" ? verification : null;
 	} catch (error) {
 		// Includes failed assertions: an old plan can lack services, options or names that this version relies on.
-		if (error instanceof QuorateError) return null;
+		if (error instanceof QuorateError && error.code !== "not-here") return null;
 		throw error;
 	}
 }
