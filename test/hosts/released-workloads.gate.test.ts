@@ -27,7 +27,7 @@ const workloads = ["kafka", "txn-rw-register"];
 
 test.each(workloads)("a session of %s is partly verified, because its clients have changed", async (workload) => {
 	const verified = parseLastJson(await runCli(["verify", `${workload}.quorate`, "--json"]));
-	expect(verified).toMatchObject({ result: "partly", changed: [{ part: "maelstrom-client" }] });
+	expect(verified).toMatchObject({ result: "partly", changed: [{ part: "sandbox" }, { part: "maelstrom-client" }] });
 });
 
 test("a user's lab of that release still runs", async () => {

@@ -47,6 +47,7 @@ function laneTotals({ moment }: Truth, { laneOf }: TopologyLayout) {
 			count: sumOf(flows.map(({ count }) => count)),
 			servedCount: sumOf(flows.map(({ servedCount }) => servedCount)),
 			failedCount: sumOf(flows.map(({ failedCount }) => failedCount)),
+			isUncertain: flows.some(({ isUncertain }) => isUncertain),
 		}),
 	);
 }
@@ -99,6 +100,10 @@ function paintedOracles(layout: TopologyLayout): Oracles {
 		"# a second, (all|most) .+": onSomeLane(
 			({ count, servedCount, failedCount }, { numbers, words }) =>
 				count === numbers[0] && (words[0] === "all" ? servedCount === 0 : failedCount > servedCount),
+		),
+		"# a second, (?:lost|error|no answer)": onSomeLane(
+			({ count, servedCount, failedCount, isUncertain }, { numbers }) =>
+				count === numbers[0] && isUncertain && (servedCount === 0 || failedCount > servedCount),
 		),
 		"# fails?": onSomeLane(({ failedCount }, { numbers }) => failedCount === numbers[0]),
 		"#": onSomeLane(({ count }, { numbers }) => count === numbers[0]),

@@ -65,8 +65,12 @@ class Answer {
 				return arrow.loss === "nodeDown" && isReceiver;
 			case "pause":
 				return arrow.fate !== "lost" && receivers[0] === nodes[0] && endUs > this.#story.atUs;
-			case "cut":
-				return (arrow.loss === "cut" || arrow.loss === "noRoute") && nodes.includes(sender) && isReceiver;
+			case "cut": {
+				const ends = nodes.filter((name) => !this.#runs.isSwitch(name));
+				const isOnPath = ends.length > 0 && ends.every((name) => name === sender || receivers.includes(name));
+				const isBetween = ends.length === 1 || (nodes.includes(sender) && isReceiver);
+				return (arrow.loss === "cut" || arrow.loss === "noRoute") && isOnPath && isBetween;
+			}
 			case "partition":
 				return arrow.loss === "partition" && (nodes.includes(sender) || isReceiver);
 		}
@@ -168,6 +172,10 @@ class Runs {
 
 	nameOf(node: number): string {
 		return this.whole.plan.nodes[node]!.name;
+	}
+
+	isSwitch(name: string): boolean {
+		return !this.whole.plan.nodes.some((node) => node.name === name);
 	}
 
 	faultOf({ command }: ExplainedFault): Fault {

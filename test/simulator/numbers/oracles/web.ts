@@ -96,7 +96,8 @@ export const webOracles: OraclesByPlace = {
 		"every WORD fails": (question) => requestsOf(question).ended("ok") === 0 && requestsOf(question).ended("error") > 0,
 		"believes # (?:is|are) up": ({ truth, node }) => believed(truth, node, "up").length,
 		"believes none is up": ({ truth, node }) => believed(truth, node, "up").length === 0,
-		"believes WORD is down": ({ truth, node, words }) => believed(truth, node, "down").join() === words[0],
+		"believes WORD is down": ({ truth, node, words }) =>
+			believed(truth, node, "down").filter((server) => truth.node(server)?.status !== "off").join() === words[0],
 		"believed (up|down)": ({ truth, node, words }) => {
 			const beliefs = truth.running("balancer").flatMap((balancer) => beliefsOf(truth, balancer).get(node) ?? []);
 			return [...new Set(beliefs.filter((state) => state !== "unknown"))].join() === words[0];
