@@ -1,8 +1,11 @@
 /** Undo, Cancel and the search for a cause in a session that is too long to be repeated at once. */
+import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { LabClient } from "../../src/contract/client.ts";
 import type { RunView } from "../../src/contract/views.ts";
 import { explainRun } from "../../src/main/batch/why/explain-session.ts";
+import { LogReader } from "../../src/main/log-queries/log-reader.ts";
+import { registry } from "../../src/os/registry.ts";
 import { briefly, saveRun } from "../simulator/why/explain-inline.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 import { labText } from "../support/runs/lab-run.ts";
@@ -44,7 +47,7 @@ async function startLongRun(): Promise<RunView> {
 	return run;
 }
 
-test("a branch of a long live run has the account and the events of one that is read anew", async () => {
+test("a branch of a long live run has the account, the state and the events of one that is read anew", async () => {
 	const parent = await startLongRun();
 	const period = { fromUs: 0, toUs: 225 * secondUs };
 	// The reader answers this only after it has followed the run.
@@ -54,11 +57,45 @@ test("a branch of a long live run has the account and the events of one that is 
 	const before = await client.call("log.turningPoints", { ...period, toUs: period.toUs - 1, runId: parent.id });
 	expect(points).toEqual(before.points);
 	expect(points.map(({ text }) => text).join()).toContain("a1 crashed");
+	const readScreen = (runId: string, toUs: number) =>
+		Promise.all([
+			client.call("log.view", { runId, atUs: toUs }),
+			client.call("log.density", { runId, fromUs: 0, toUs, buckets: 1, nodes: null }).then(({ faults }) => faults),
+		]);
+	for (const toUs of [100 * secondUs, period.toUs - secondUs])
+		expect(await readScreen(run.id, toUs)).toEqual(await readScreen(parent.id, toUs));
+	expect((await readScreen(run.id, period.toUs))[1]).toEqual((await readScreen(parent.id, period.toUs - 1))[1]);
 
 	await client.call("runs.stop", { runId: run.id });
 	const ended = nextPush(client, "job", ({ job }) => job.state !== "running");
 	await client.call("jobs.verify", { session: run.session, branch: run.branch });
 	expect((await ended).job).toMatchObject({ state: "done", verdict: { same: true } });
+});
+
+test("the screen of a branch reads only the events after the trail, although the file was released for it", async () => {
+	const parent = await startLongRun();
+	const atUs = 225 * secondUs;
+	const { run } = await client.call("runs.fork", { ...branching, runId: parent.id, atUs });
+	await client.call("runs.stop", { runId: run.id });
+	const path = join(lab.folder, `${run.session}.quorate`);
+	const countSlices = async (untilUs: number): Promise<number> => {
+		const reader = new LogReader({ registry, sliceEvents: 2_000 });
+		let count = 0;
+		const hooks = { onProgress() {}, yieldControl: async () => void count++ };
+		const location = { path, branch: run.branch, salvage: false, committedEvents: 0 };
+		await reader.handle("log.trail", { location: { ...location, branch: parent.branch }, untilUs }, hooks);
+		await reader.handle("forget", { path }, hooks);
+		count = 0;
+		const period = { fromUs: 0, toUs: atUs };
+		await reader.handle("log.turningPoints", { location, request: period }, hooks);
+		await reader.handle("log.density", { location, request: { ...period, buckets: 1, nodes: null } }, hooks);
+		await reader.handle("log.view", { location, request: { atUs } }, hooks);
+		await reader.handle("forget", { path }, hooks);
+		return count;
+	};
+	expect(await countSlices(atUs - 5 * secondUs)).toBeLessThan(10);
+	// This trail has passed the branch point, so it has events that the branch lacks.
+	expect(await countSlices(atUs + secondUs)).toBeGreaterThan(150);
 });
 
 test("a cancelled continuation or branch leaves the session as it was", async () => {

@@ -174,8 +174,12 @@ export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDepend
 			pastNodes(location).contentsAt(rerunSource(location, hooks), request),
 		/** Prepares for a branch, or for a story, that begins soon after `untilUs`. */
 		"log.trail": async ({ location, untilUs }: InLog & { readonly untilUs: number }, hooks) => {
-			const { trailingAccount } = logs.indexesFor(location, logs.open(location));
-			await trailingAccount.catchUp(scanContext(location, hooks), untilUs);
+			const { account, density, stateIndex } = logs.trailingIndexesFor(location, logs.open(location));
+			await account.catchUp(scanContext(location, hooks), untilUs);
+			while (!stateIndex.advanceTowards(logs.open(location), untilUs - 1, sliceEvents)) await hooks.yieldControl();
+			const eventCount = stateIndex.eventCountAt(logs.open(location), untilUs - 1);
+			while (density.eventCount < eventCount && !density.advance({ ...logs.open(location), eventCount }, sliceEvents))
+				await hooks.yieldControl();
 			await pastNodes(location).contentsAt(rerunSource(location, hooks), { node: 0, atUs: untilUs });
 		},
 		"log.timers": async ({ location, request: { atUs } }, hooks) => {

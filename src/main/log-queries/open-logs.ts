@@ -22,17 +22,27 @@ interface OpenFile {
 	session: Session;
 }
 
-interface LogIndexes {
-	readonly key: string;
+/** What the status, the time bar and the drawing read. */
+interface ScreenIndexes {
 	readonly account: AccountIndex;
-	/** Stays behind a live run. A branch takes it over, because an account cannot go back. */
-	trailingAccount: AccountIndex;
 	readonly density: DensityIndex;
+	readonly stateIndex: StateIndex;
+}
+
+interface LogIndexes extends ScreenIndexes {
+	readonly key: string;
 	readonly timeline: TimelineIndex;
 	readonly traces: TraceIndex;
-	readonly stateIndex: StateIndex;
 	readonly programSteps: ProgramSteps;
 	readonly pastNodes: PastNodes;
+}
+
+/** Indexes that stay behind a live run, never ahead of their account. They have no file open. */
+interface Trail {
+	readonly path: string;
+	readonly branch: number;
+	readonly fingerprint: string;
+	readonly indexes: ScreenIndexes;
 }
 
 const filesMax = 6;
@@ -43,6 +53,8 @@ export class OpenLogs {
 	/** Most recently used first. */
 	#files: OpenFile[] = [];
 	#indexes: LogIndexes[] = [];
+	/** It outlasts `forget`, because the file is released whenever a branch begins. */
+	#trail: Trail | null = null;
 	/** By path. A file is opened again when it gets an attachment, and its indexes see the new one through their plan. */
 	readonly #attachments = new Map<string, Map<string, Uint8Array>>();
 
@@ -77,9 +89,17 @@ export class OpenLogs {
 	indexesFor(location: LogLocation, log: OpenLog): LogIndexes {
 		const key = `${location.branch} ${location.path}`;
 		const cached = this.#indexes.find((candidate) => candidate.key === key);
-		const indexes = cached ?? this.#createIndexes(key, log, this.#takeTrailingAccount(location, log));
+		const indexes = cached ?? this.#createIndexes(key, log, this.#takeTrailing(location, log));
 		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)];
 		for (const evicted of this.#indexes.splice(indexedLogsMax)) closeReruns(evicted);
+		return indexes;
+	}
+
+	/** The indexes that a branch of this log takes over, because no index can go back. They replace those of another log. */
+	trailingIndexesFor({ path, branch }: LogLocation, log: OpenLog): ScreenIndexes {
+		const fingerprint = fingerprintOf(log.session.header);
+		const indexes = this.#findTrail({ path, branch, fingerprint }) ?? this.#createScreenIndexes(log);
+		this.#trail = { path, branch, fingerprint, indexes };
 		return indexes;
 	}
 
@@ -94,26 +114,36 @@ export class OpenLogs {
 		for (const { session } of this.#files.splice(0)) session.close();
 	}
 
-	#takeTrailingAccount({ path, branch }: LogLocation, { session }: OpenLog): AccountIndex | undefined {
-		const info = session.branches.find((candidate) => candidate.branch === branch);
-		const parent = this.#indexes.find(({ key }) => key === `${info?.parent} ${path}`);
-		if (info === undefined || parent === undefined || parent.trailingAccount.untilUs > info.forkUs) return undefined;
-		const account = parent.trailingAccount;
-		parent.trailingAccount = new AccountIndex(session.plan, this.#registry);
-		return account;
+	#findTrail({ path, branch, fingerprint }: Omit<Trail, "indexes">): ScreenIndexes | undefined {
+		const trail = this.#trail;
+		return trail?.path === path && trail.branch === branch && trail.fingerprint === fingerprint
+			? trail.indexes
+			: undefined;
 	}
 
-	#createIndexes(key: string, log: OpenLog, account: AccountIndex | undefined): LogIndexes {
+	#takeTrailing({ path, branch }: LogLocation, { session }: OpenLog): ScreenIndexes | undefined {
+		const info = session.branches.find((candidate) => candidate.branch === branch);
+		if (info === undefined || info.parent === null) return undefined;
+		const indexes = this.#findTrail({ path, branch: info.parent, fingerprint: fingerprintOf(session.header) });
+		if (indexes === undefined || indexes.account.untilUs > info.forkUs) return undefined;
+		this.#trail = null;
+		return indexes;
+	}
+
+	#createScreenIndexes(log: OpenLog): ScreenIndexes {
 		const { plan } = log.session;
-		const shared = {
-			account: account ?? new AccountIndex(plan, this.#registry),
+		return {
+			account: new AccountIndex(plan, this.#registry),
 			density: new DensityIndex(plan),
 			stateIndex: new StateIndex(log, this.#registry),
 		};
+	}
+
+	#createIndexes(key: string, log: OpenLog, shared = this.#createScreenIndexes(log)): LogIndexes {
+		const { plan } = log.session;
 		return {
 			key,
 			...shared,
-			trailingAccount: new AccountIndex(plan, this.#registry),
 			timeline: new TimelineIndex(plan, shared),
 			traces: new TraceIndex(),
 			programSteps: new ProgramSteps(plan, this.#registry),
@@ -131,7 +161,9 @@ export class OpenLogs {
 
 	#openFile(path: string, salvage: boolean): OpenFile {
 		const isUsed = (used: string): boolean =>
-			this.#files.some((file) => file.path === used) || this.#indexes.some(({ key }) => key.endsWith(` ${used}`));
+			this.#trail?.path === used ||
+			this.#files.some((file) => file.path === used) ||
+			this.#indexes.some(({ key }) => key.endsWith(` ${used}`));
 		for (const known of this.#attachments.keys()) if (!isUsed(known)) this.#attachments.delete(known);
 		const attachments = this.#attachments.get(path) ?? new Map<string, Uint8Array>();
 		this.#attachments.set(path, attachments);

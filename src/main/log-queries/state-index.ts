@@ -136,8 +136,8 @@ export class StateIndex {
 	readonly #detail: SessionDetail;
 	readonly #checkpointsMax: number;
 	readonly #initialSpacingEvents: number;
-	#clocks: ClockHistory;
-	#clocksEventCount: number;
+	#clocks: ClockHistory | null = null;
+	#clocksEventCount = 0;
 	/** The folds that have advanced furthest. */
 	#leading: Folds;
 	/** Ascending, starting with the empty state. Cloned before use, never advanced. */
@@ -164,8 +164,6 @@ export class StateIndex {
 		this.#nextCheckpointIndex = this.#spacingEvents;
 		this.#leading = Folds.fresh(plan, registry, this.#detail);
 		this.#checkpoints = [this.#leading.clone()];
-		this.#clocks = buildClockHistory(log);
-		this.#clocksEventCount = log.eventCount;
 	}
 
 	/**
@@ -200,6 +198,11 @@ export class StateIndex {
 		const atUs = requestedUs ?? lastEventUs(log);
 		const { facts, traffic } = this.#foldsAt(log, atUs);
 		return { atUs, ...facts.query(new Set(names)), ...(withTraffic && traffic && { traffic: traffic.at(atUs) }) };
+	}
+
+	/** The number of events up to and including `atUs`. */
+	eventCountAt(log: OpenLog, atUs: number): number {
+		return this.#foldsAt(log, atUs).nextIndex;
 	}
 
 	/** A copy of the folds after all events up to `atUs`, which the caller may advance. */
@@ -298,7 +301,7 @@ export class StateIndex {
 
 	/** Rebuilt when the log grows, because it may have new clock commands. */
 	#currentClocks(log: OpenLog): ClockHistory {
-		if (log.eventCount !== this.#clocksEventCount) {
+		if (this.#clocks === null || log.eventCount !== this.#clocksEventCount) {
 			this.#clocks = buildClockHistory(log);
 			this.#clocksEventCount = log.eventCount;
 		}
