@@ -32,7 +32,13 @@ function npmTest(...paths: readonly string[]): { readonly status: number | null;
 		process.execPath,
 		[join(rootDirectory, "scripts/check.ts"), "fast", ...paths],
 		{
-			env: { ...process.env, INIT_CWD: rootDirectory, npm_config_deep: undefined, npm_config_timings: undefined },
+			env: {
+				...process.env,
+				INIT_CWD: rootDirectory,
+				QUORATE_IS_BUILT: undefined,
+				npm_config_deep: undefined,
+				npm_config_timings: undefined,
+			},
 			encoding: "utf8",
 		},
 	);

@@ -97,7 +97,9 @@ export const webOracles: OraclesByPlace = {
 		"believes # (?:is|are) up": ({ truth, node }) => believed(truth, node, "up").length,
 		"believes none is up": ({ truth, node }) => believed(truth, node, "up").length === 0,
 		"believes WORD is down": ({ truth, node, words }) =>
-			believed(truth, node, "down").filter((server) => truth.node(server)?.status !== "off").join() === words[0],
+			believed(truth, node, "down")
+				.filter((server) => truth.node(server)?.status !== "off")
+				.join() === words[0],
 		"believed (up|down)": ({ truth, node, words }) => {
 			const beliefs = truth.running("balancer").flatMap((balancer) => beliefsOf(truth, balancer).get(node) ?? []);
 			return [...new Set(beliefs.filter((state) => state !== "unknown"))].join() === words[0];
