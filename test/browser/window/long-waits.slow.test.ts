@@ -27,5 +27,8 @@ test("lines typed in the past appear at once, and one Cancel returns them all to
 	expect(await page.locator(".terminal-unfinished, .notice.is-fault").count()).toBe(0);
 
 	await prompt.press("Enter");
-	await page.getByRole("log").getByText(/^hello$/m).waitFor();
+	await page
+		.getByRole("log")
+		.getByText(/^hello$/m)
+		.waitFor();
 });
