@@ -42,7 +42,7 @@ describe.skipIf(!canMount)("a 512 KiB disk", () => {
 		"fills up under the %s recorder: the run continues, and all committed events are readable",
 		(kind) => {
 			const { stdout, stderr } = runInMountNamespace(
-				`mount -t tmpfs -o size=512k tmpfs "$1"; "$2" ${support}/record-and-read-back.ts "$1" ${kind} 60000`,
+				`mount -t tmpfs -o size=512k tmpfs "$1"; "$2" "${support}"/record-and-read-back.ts "$1" ${kind} 60000`,
 			);
 			expect(stderr).toBe("");
 			const report = JSON.parse(stdout) as { readonly [key: string]: unknown };
@@ -65,9 +65,9 @@ describe.skipIf(!canMount)("an unclosed session of an earlier version", () => {
 			leaveUnclosed(join(sourceFolder, "run.quorate"));
 			const { stdout, stderr } = runInMountNamespace(`
 				mount -t tmpfs -o size=512k tmpfs "$1"
-				cp ${sourceFolder}/* "$1"
+				cp "${sourceFolder}"/* "$1"
 				${change}
-				"$2" ${support}/print-session-summary.ts "$1/run.quorate"
+				"$2" "${support}"/print-session-summary.ts "$1/run.quorate"
 			`);
 			expect(stderr).toBe("");
 			expect(JSON.parse(stdout)).toMatchObject({ events: events.length });
@@ -81,10 +81,10 @@ describe.skipIf(!canMount)("a read-only folder", () => {
 	it("allows reading a killed run, and stays unchanged", () => {
 		const { stdout, stderr } = runInMountNamespace(`
 			mount -t tmpfs tmpfs "$1"
-			"$2" ${support}/record-until-killed.ts "$1/run.quorate" direct 20000 > "$1/promises" || true
+			"$2" "${support}"/record-until-killed.ts "$1/run.quorate" direct 20000 > "$1/promises" || true
 			tail -n 1 "$1/promises"
 			mount -o remount,ro "$1"
-			"$2" ${support}/print-session-summary.ts "$1/run.quorate"
+			"$2" "${support}"/print-session-summary.ts "$1/run.quorate"
 		`);
 		expect(stderr.replace(/.*Killed.*\n?/g, "")).toBe("");
 		const [committed, report] = stdout.split("\n");
