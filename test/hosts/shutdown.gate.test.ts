@@ -3,7 +3,6 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, watch } fro
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
-import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/hosts/cli-process.ts";
 import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
 import { runToEnd } from "../support/hosts/run-to-end.ts";
@@ -55,7 +54,7 @@ test("the host also ends a branch that is still replaying its parent", async () 
 });
 
 test("on an uncaught error the host logs the stack, closes its recordings and exits with code 70", async () => {
-	const preloadScript = join(rootDirectory, "test/support/hosts/throw-on-signal.mjs");
+	const preloadScript = new URL("../support/hosts/throw-on-signal.mjs", import.meta.url).href;
 	const { child, ended } = await startRecording(`export NODE_OPTIONS="--import=${preloadScript}"`);
 	child.kill("SIGUSR2");
 	expect(await ended).toBe(70);
