@@ -45,6 +45,12 @@ export class LatestRequest<Request = void> {
 		this.#current?.abort();
 	}
 
+	/** Aborts the request in flight, and drops a pending one. */
+	cancel(): void {
+		this.#pending = null;
+		this.abort();
+	}
+
 	/** Lets a pending request follow at once, if it only waits for the cooldown. */
 	endCooldown(): void {
 		this.#endCooldown?.();

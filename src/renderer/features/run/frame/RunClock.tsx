@@ -91,13 +91,18 @@ function Mode(): ReactElement {
 function Busy({ operation }: { readonly operation: NonNullable<RunState["busy"]> }): ReactElement {
 	const run = useRun();
 	const ratio = useRunState((state) => (operation === "reading" ? state.readRatio : state.replayRatio));
+	const isSeeking = useRunState(
+		({ shown, shownSeekCount, seekCount }) => shown !== null && shownSeekCount !== seekCount,
+	);
+	const canCancel = operation === "reading" ? isSeeking : ratio !== null;
+	const cancel = (): void => void (operation === "reading" ? run.cancelSeek() : run.commands.cancelReplay());
 	return (
 		<span className="run-mode tone-warning">
 			<LoaderCircle className="turning" aria-hidden="true" />
 			<span role="status">{labels[operation]}</span>
 			{ratio !== null && <span className="number">{`${Math.floor(ratio * 100)} %`}</span>}
-			{ratio !== null && operation !== "reading" && (
-				<button type="button" className="overview-link" onClick={() => void run.commands.cancelReplay()}>
+			{canCancel && (
+				<button type="button" className="overview-link" onClick={cancel}>
 					{labels.cancel}
 				</button>
 			)}

@@ -49,6 +49,8 @@ export class TimeController {
 	#askedMode: "running" | "paused" | null = null;
 	/** Label of the pending "run until" condition; empty if there is none. */
 	#waitLabel = "";
+	/** The time that the live run was last asked to run to; null once it is there, or was asked for something else. */
+	#goalUs: number | null = null;
 
 	constructor(dependencies: TimeControllerDependencies) {
 		this.#dependencies = dependencies;
@@ -69,6 +71,11 @@ export class TimeController {
 		if (this.#waitLabel !== "" && reason === "predicate")
 			this.#dependencies.notify("note", strings.run.conditionMet(this.#waitLabel, virtualUs), { runId: this.#run.id });
 		this.#waitLabel = "";
+		const goalUs = this.#goalUs;
+		if (reason !== "until" || goalUs === null || virtualUs < goalUs) return;
+		this.#goalUs = null;
+		// A playing run is ahead of its latest status, so it may have passed the goal before the request arrived.
+		if (virtualUs > goalUs) this.showRecorded(goalUs);
 	}
 
 	async play(): Promise<void> {
@@ -131,6 +138,12 @@ export class TimeController {
 		this.showRecorded(clampedUs);
 	}
 
+	/** Returns to the time that is still shown. */
+	cancelSeek(): void {
+		this.#playback.stop();
+		this.#dependencies.snapshots.cancel();
+	}
+
 	/** Shows a time that the run has reached. A live run goes on meanwhile. */
 	showRecorded(atUs: number, { isSeek = atUs !== shownUs(this.#run.state) }: SeekOptions = {}): void {
 		const seekCount = this.#run.state.seekCount + Number(isSeek);
@@ -152,7 +165,7 @@ export class TimeController {
 		}
 		this.showPresent();
 		const request = { runId: this.#run.id, untilUs: toUs, waitFor: null, isFullSpeed: true };
-		await this.#control(() => this.#run.client.call("runs.runUntil", request), toUs);
+		await this.#control(() => this.#run.client.call("runs.runUntil", request), { untilUs: toUs, isFullSpeed: true });
 	}
 
 	async toEnd(): Promise<void> {
@@ -160,20 +173,24 @@ export class TimeController {
 		const { cursorUs, run } = this.#run.state;
 		if (cursorUs === null) {
 			if (this.#run.canAdvance && !isEndless(run))
-				await this.#control(() => this.#run.client.call("runs.toEnd", { runId: this.#run.id }), run.untilUs);
+				await this.#control(() => this.#run.client.call("runs.toEnd", { runId: this.#run.id }), {
+					untilUs: run.untilUs,
+					isFullSpeed: true,
+				});
 			return;
 		}
 		if (this.#run.canAdvance) this.showPresent();
 		else this.seek(run.virtualUs);
 	}
 
-	/**
-	 * Sends a request that replaces the goal of the live run, after the commands that were deferred to the old goal.
-	 * @param toUs the goal of a run at full speed
-	 */
-	async #control(send: () => Promise<object>, toUs?: number): Promise<void> {
+	/** Sends a request that replaces the goal of the live run, after the commands that were deferred to the old goal. */
+	async #control(
+		send: () => Promise<object>,
+		{ untilUs, isFullSpeed }: { readonly untilUs: number | null; readonly isFullSpeed?: boolean } = { untilUs: null },
+	): Promise<void> {
 		this.#askedMode = null;
-		const runAhead = toUs === undefined ? null : { fromUs: this.#run.state.run.virtualUs, toUs };
+		this.#goalUs = untilUs;
+		const runAhead = isFullSpeed && untilUs !== null ? { fromUs: this.#run.state.run.virtualUs, toUs: untilUs } : null;
 		this.#run.store.set({ runAhead, isStepping: false });
 		if ((await this.#dependencies.attempt(send())) === undefined) this.#run.store.set({ runAhead: null });
 	}
@@ -220,7 +237,7 @@ export class TimeController {
 		this.#run.beginWork();
 		this.showPresent();
 		this.#waitLabel = label;
-		await this.#control(() => this.#run.client.call("runs.runUntil", { runId: this.#run.id, ...until }));
+		await this.#control(() => this.#run.client.call("runs.runUntil", { runId: this.#run.id, ...until }), until);
 	}
 
 	#stepLive(send: () => Promise<object>): Promise<void> {

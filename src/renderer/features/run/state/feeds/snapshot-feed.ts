@@ -97,6 +97,12 @@ export class SnapshotFeed {
 		this.#requests.request(atUs);
 	}
 
+	/** Gives up a slow seek. */
+	cancel(): void {
+		this.#requests.cancel();
+		this.#returnToShown();
+	}
+
 	async #fetch(atUs: number, signal: AbortSignal): Promise<void> {
 		const { client, store, busyIndicator } = this.#dependencies;
 		this.#sentMs = performance.now();
@@ -108,20 +114,20 @@ export class SnapshotFeed {
 			.catch((error: unknown) => {
 				if (signal.aborted) return;
 				this.#dependencies.fail(error);
-				this.#returnToShown(atUs);
+				const { cursorUs, isReplaying } = store.get();
+				if (cursorUs === atUs || isReplaying) this.#returnToShown();
 			});
 		endRead();
 		if (view !== undefined && store.get().cursorUs !== null) this.show(view, { shownSeekCount: seekCount });
 	}
 
-	/** Moves the cursor back from a time that cannot be read, so that the clock agrees with the picture. */
-	#returnToShown(failedUs: number): void {
+	/** Moves the cursor back from a time that was not read, so that the clock agrees with the picture. */
+	#returnToShown(): void {
 		const { store } = this.#dependencies;
-		const { cursorUs, isReplaying, shown, present, seekCount } = store.get();
-		const hasMovedOn = cursorUs === null || (cursorUs !== failedUs && !isReplaying);
-		if (hasMovedOn || shown === null) return;
+		const { cursorUs, shown, present, seekCount } = store.get();
+		if (cursorUs === null || shown === null) return;
 		const shownUs = shown === present ? null : shown.view.virtualUs;
 		store.set({ cursorUs: shownUs, isReplaying: false, seekCount: seekCount + 1 });
-		this.#onShown(seekCount + 1);
+		this.show(shown);
 	}
 }
