@@ -1,6 +1,7 @@
 /** The stories of jobs: why one makes no progress, and why a step took effect twice. Pure. */
 
 import { asMap } from "../../shared/encoding/plain-value.ts";
+import { required } from "../../shared/errors.ts";
 import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
 import type { NodeReason, Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
@@ -12,6 +13,7 @@ import { readWorkerConfig } from "./config.ts";
 import { newMessage, statusMessage, workerServiceName } from "./contract.ts";
 import { effectApplied, jobRecorded, jobTakenOver, workerInspection } from "./fact-names.ts";
 import { isOver, type JobRecord } from "./records.ts";
+import { lostCheckpointWrite, tellSetbacks } from "./setback-story.ts";
 import { stepWorkId } from "./work.ts";
 
 const title = "Why this job is stuck";
@@ -62,8 +64,14 @@ function* whyNotTakenOver(owner: string, atUs: number, scene: Scene): Telling<re
 	return [reasonAt(node, "jobs.awaitsSilence", `${node} does not take over yet:`, detail)];
 }
 
-function* explainStandstill(record: LoggedFact<JobRecord>, atUs: number, scene: Scene): Telling<Tale | null> {
+/** @param records those of one job, in log order */
+function* explainStandstill(
+	records: readonly LoggedFact<JobRecord>[],
+	atUs: number,
+	scene: Scene,
+): Telling<Tale | null> {
 	const { log } = scene;
+	const record = required(records.at(-1), "the job's record");
 	const { id, owner, done, steps, moves } = record.value;
 	const outage = yield* whyNoService(scene, { atUs, client: null, asked: [] });
 	const needs = { text: `Job ${id} must record each step in the database.` };
@@ -85,9 +93,11 @@ function* explainStandstill(record: LoggedFact<JobRecord>, atUs: number, scene: 
 	if (stop !== null) {
 		const reason = reasonAt(owner, "jobs.ownerStopped", headline, `it belongs to ${owner}, which is ${stop}.`);
 		const others = scene.nodesOf(workerServiceName).filter((node) => log.stopOf(node, atUs) === null);
-		const evidence =
-			others.length === 0 ? [{ text: "No other worker is running, so none can take the job over." }] : [];
-		return { ...tale(reason, ...(yield* whyNotTakenOver(owner, atUs, scene))), evidence };
+		const background =
+			others.length === 0
+				? { evidence: [{ text: "No other worker is running, so none can take the job over." }] }
+				: tellSetbacks(records, scene, { atUs });
+		return { ...tale(reason, ...(yield* whyNotTakenOver(owner, atUs, scene))), ...background };
 	}
 	const stores = scene.nodesOf("store").filter((node) => log.stopOf(node, atUs) === null);
 	if (stores.length > 0 && stores.every((to) => silenceClause(scene, { from: owner, to }, atUs) !== null)) {
@@ -104,10 +114,25 @@ function* explainStandstill(record: LoggedFact<JobRecord>, atUs: number, scene: 
 		return tale(
 			reasonAt(owner, "jobs.forgotten", headline, `${owner} lost it in a crash, and takeovers are turned off.`),
 		);
-	if (hasCrashed || takeover === undefined || takeover.value.step >= done) return null;
+	if (hasCrashed) return null;
+	// Without fencing, the worker that is furthest ahead need not be the recorded owner.
+	const furthest = records.find(({ value }) => value.done === done)?.node ?? owner;
+	const stall = lostCheckpointWrite(scene, owner, atUs) ?? lostCheckpointWrite(scene, furthest, atUs);
+	if (stall !== undefined) {
+		const detail = `${stall.from} waits until its checkpoint is saved.`;
+		const reason = reasonAt(stall.from, "jobs.awaitsCheckpoint", headline, detail);
+		return { ...tale(reason), ...tellSetbacks(records, scene, { atUs, stall }) };
+	}
+	if (takeover === undefined || takeover.value.step >= done) return null;
 	const start =
 		takeover.value.step === 0 ? "without a checkpoint" : `from the checkpoint after step ${takeover.value.step}`;
-	return tale(reasonAt(owner, "jobs.recomputes", `${owner} has to repeat steps:`, `it continues job ${id} ${start}.`));
+	const reason = reasonAt(
+		owner,
+		"jobs.recomputes",
+		`${owner} has to repeat steps:`,
+		`it continues job ${id} ${start}.`,
+	);
+	return { ...tale(reason), ...tellSetbacks(records, scene, { atUs }) };
 }
 
 export const jobsStoryteller: Storyteller = {
@@ -130,6 +155,7 @@ export const jobsStoryteller: Storyteller = {
 		const begun = records.find((record) => isStep && record.atUs === request.beganUs)?.value.id;
 		const record = latest.find(({ value }) => !isOver(value) && (begun ?? value.id) === value.id);
 		if (record === undefined) return null;
-		return explainStandstill(record, atUs, scene);
+		const own = records.filter(({ value }) => value.id === record.value.id);
+		return explainStandstill(own, atUs, scene);
 	},
 };

@@ -135,9 +135,11 @@ export class FaultPeriods {
 		return this.#timesUs[0] ?? Number.POSITIVE_INFINITY;
 	}
 
-	/** All faults and repairs, in order of time. */
+	/** The faults of commands, and all repairs, in order of time. A fault that a node causes is only a consequence. */
 	get changes(): readonly FaultChange[] {
-		const faults = this.#timesUs.map((atUs) => ({ atUs, isRepair: false }));
+		const faults = this.#faults
+			.filter(({ origin }) => origin !== null)
+			.map(({ source }) => ({ atUs: source.atUs, isRepair: false }));
 		const repairs = this.#repairs.map(({ atUs }) => ({ atUs, isRepair: true }));
 		return [...faults, ...repairs].sort((a, b) => a.atUs - b.atUs);
 	}

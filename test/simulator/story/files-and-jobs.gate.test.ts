@@ -112,6 +112,14 @@ const cases: readonly ReasonCase[] = [
 		text: "machine-3 has to repeat steps: it continues job 1 from the checkpoint after step 15.",
 	},
 	{
+		code: "jobs.awaitsCheckpoint",
+		lab: "server-on-fire",
+		variant: "no-faults",
+		commands: ["4s crash machine-2 machine-3"],
+		until: "7s",
+		text: "Job 1 stands still: machine-1 waits until its checkpoint is saved.",
+	},
+	{
 		code: "jobs.noFence",
 		lab: "server-on-fire",
 		variant: "no-fence",

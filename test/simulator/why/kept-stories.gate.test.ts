@@ -6,6 +6,8 @@ import { explainSaved, saveRun, toldRunOf } from "./explain-inline.ts";
 
 test.each([
 	["three-copies", "no-repairs", ["wipe", "wipe", "ask"]],
+	["server-on-fire", "", ["crash", "crash", "crash", "crash"]],
+	["split-brain", "late-write", ["clog"]],
 	["quorum-of-three", "", ["cut", "cut", "crash"]],
 	["quorum-of-three", "no-third-vote", ["cut", "crash"]],
 ])("%s %s has a story for each failure, and one shows the faults %j", { timeout: 300_000 }, (lab, variant, verbs) => {

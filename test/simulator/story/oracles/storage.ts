@@ -224,6 +224,19 @@ export const storageOracles: Oracles = {
 			"it crashed, and takeovers are off": hasCrashed(told, owner) && !workerOf(told).takeOver,
 		}),
 	},
+	"jobs.awaitsCheckpoint": {
+		"Job TEXT stands still: NODE waits until its checkpoint is saved.": (told, id, worker) => {
+			const saves = (kind: "spanStarted" | "spanFinished") =>
+				told.truth.events(kind).filter(({ node, fields }) => node === worker && fields.name === "files.save");
+			const save = saves("spanStarted").findLast(({ atUs }) => atUs <= told.atUs);
+			const end = saves("spanFinished").find(({ fields }) => fields.spanSequence === save?.fields.spanSequence);
+			return {
+				...speaks(told, worker),
+				"it has worked on that job": facts(told, jobRecorded, worker).some(({ body }) => body.id === id),
+				"it runs, and a save is under way": isUp(told, worker) && !!save && (end?.atUs ?? Infinity) > told.atUs,
+			};
+		},
+	},
 	"jobs.recomputes": {
 		"NODE has to repeat steps: it continues job TEXT (?:without a checkpoint|from the checkpoint after step NUMBER).": (
 			told,
