@@ -145,7 +145,7 @@ for (const { name, skipReason, open, isOneFile } of targets) {
 				await driver.waitFor(".clock", /^0:09/);
 				await driver.session.type("f");
 				await driver.waitFor(".branch-menu", "branch 1");
-				await driver.session.type("5");
+				await driver.session.type("6");
 				await driver.click("button", "Verify session");
 				await driver.waitFor(".notice", "Verified: all events match.");
 			},

@@ -38,7 +38,7 @@ const texts = [
 		"\0",
 	],
 	...["image/png", "light", "server-1", "3", "250ms", "\u202e", "x".repeat(3_000)],
-	...["0".repeat(64), "0123456789ab", "victim.0123456789ab", "lock.js", "x", "2027-01-15T23:59+01:00"],
+	...["0".repeat(64), "0".repeat(32), "0123456789ab", "victim.0123456789ab", "lock.js", "x", "2027-01-15T23:59+01:00"],
 ];
 const numbers = [
 	0,

@@ -1,18 +1,28 @@
 /** Renders a lesson's stage without a browser, and tells what a student can see on it. */
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
+import type { AppController } from "../../../../src/renderer/app/app-controller.ts";
 import { LessonContext } from "../../../../src/renderer/features/lessons/context.ts";
 import { InvitingStage } from "../../../../src/renderer/features/lessons/invitation/InvitingStage.tsx";
 import type { LessonController } from "../../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import type { LessonRun } from "../../../../src/renderer/features/lessons/state/lesson-run.ts";
+import { AppContext } from "../../../../src/renderer/parts/context.ts";
 import type { StateSnapshot } from "../../../../src/renderer/state/contract-types.ts";
-import { until } from "../../../../src/renderer/state/store.ts";
+import { Store, until } from "../../../../src/renderer/state/store.ts";
 import { required } from "../../../../src/shared/errors.ts";
 import type { NodeView } from "../../../../src/shared/events/snapshot.ts";
 import { renderLoaded, renderNow } from "./loading-hooks.ts";
 
+const app = { store: new Store({ lacks: [] }) } as unknown as AppController;
+
 const renderMarkup = (lesson: LessonController): string =>
-	renderToStaticMarkup(createElement(LessonContext, { value: lesson }, createElement(InvitingStage)));
+	renderToStaticMarkup(
+		createElement(
+			AppContext,
+			{ value: app },
+			createElement(LessonContext, { value: lesson }, createElement(InvitingStage)),
+		),
+	);
 
 /** Without the headings and the request for a click, which are no picture, and without hidden texts and tooltips. */
 function visiblePart(markup: string): string {
