@@ -22,6 +22,7 @@ import {
 	secondsBefore,
 	serversText,
 	silenceClause,
+	whichClause,
 } from "../common/story.ts";
 import { countVotesInReach } from "./electorate.ts";
 
@@ -179,16 +180,30 @@ export function* lostElection(moment: Moment, candidates: readonly Server[]): Te
 	return null;
 }
 
+/** No election has been lost yet, so the missing votes are drawn as waits. */
+function tooFewRunning({ scene, atUs, servers }: Moment, { name: from, quorum, members }: Server): GroupTale | null {
+	const stopped = members.voters.filter((name) => scene.log.stopOf(name, atUs) !== null);
+	const running = servers.filter(({ name }) => members.voters.includes(name) && !stopped.includes(name));
+	if (running.length >= quorum) return null;
+	const few = running.length === 0 ? "none of its voters is" : `only ${pluralise(running.length, "is", "are")}`;
+	const detail = `an election needs ${pluralise(quorum, "server")}, and ${few} running.`;
+	const text = `${from} can get no vote from ${serversText(stopped)}, ${whichClause(scene, stopped, atUs)}.`;
+	const waits = stopped.map((to) => ({ from, to, label: "vote", sinceUs: atUs }));
+	return {
+		reasons: [reasonAt(from, "raft.tooFewRunning", `${from} cannot get a leader:`, detail)],
+		evidence: waits.length === 0 ? [] : [{ text, waits }],
+		atUs,
+	};
+}
+
 /** For a server that has not lost an election under the present faults. */
-function waitingReason(moment: Moment, server: Server): NodeReason | null {
-	const { scene, atUs, servers } = moment;
-	const { name: node, leader, quorum, members, role } = server;
-	const running = servers.filter(({ name }) => members.voters.includes(name) && scene.log.stopOf(name, atUs) === null);
-	if (running.length < quorum) {
-		const few = running.length === 0 ? "none of its voters is" : `only ${pluralise(running.length, "is", "are")}`;
-		const detail = `an election needs ${pluralise(quorum, "server")}, and ${few} running.`;
-		return reasonAt(node, "raft.tooFewRunning", `${node} cannot get a leader:`, detail);
-	}
+function waitingTale(moment: Moment, server: Server): GroupTale | null {
+	const reason = waitingReason(moment, server);
+	return tooFewRunning(moment, server) ?? (reason && { reasons: [reason], atUs: moment.atUs });
+}
+
+function waitingReason({ scene, atUs }: Moment, server: Server): NodeReason | null {
+	const { name: node, leader, role } = server;
 	if (server.hasLostDisk) return lostVote(node);
 	if (leader === null) {
 		const detail = role === "follower" ? "it waits for its election timeout." : "its election is not over yet.";
@@ -233,10 +248,8 @@ export function* whyNoService(
 		moment,
 		concerned.filter(({ leader, hasLostDisk }) => leader === null && !hasLostDisk),
 	);
-	if (working === undefined || client === null) {
-		const reason = concerned.map((server) => waitingReason(moment, server)).find((one) => one !== null);
-		return election ?? (reason ? { reasons: [reason], atUs } : null);
-	}
+	if (working === undefined || client === null)
+		return election ?? concerned.map((server) => waitingTale(moment, server)).find((tale) => tale !== null) ?? null;
 	const headline = `${client} gets no answer from the leader, ${working.name}:`;
 	const cutOff = reasonAt(client, "raft.leaderOutOfReach", headline, "the network separates them.");
 	const notes = [{ node: working.name, text: "leader" }];

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { questionOf, withStory } from "../../../src/engine/why/failure-story.ts";
 import { labText, reducedParameters } from "../../support/runs/lab-run.ts";
-import { explainSaved, saveRun, toldRunOf } from "./explain-inline.ts";
+import { explainSaved, saveRun, toldRunOf, withStories } from "./explain-inline.ts";
 
 test.each([
 	["three-copies", "no-repairs", ["wipe", "wipe", "ask"]],
@@ -21,4 +21,13 @@ test.each([
 	expect(stories.filter((story) => !story)).toEqual([]);
 	const shown = stories.map((story) => story?.obstacles.toSorted((a, b) => a.atUs - b.atUs));
 	expect(shown.map((faults) => faults?.map(({ line }) => line.split(" ")[0]))).toContainEqual(verbs);
+});
+
+test.each(["ab", "ac", "bc"])("the crashes of the one computer's racks %s have a story before any command waits", (racks) => {
+	const typed = [...racks].map((rack) => `3s crash names-${rack} ${rack}1 ${rack}2 ${rack}3 ${rack}4`);
+	const saved = saveRun(labText("one-computer"), { freePlay: true, untilUs: 6_000_000, typed });
+	const run = toldRunOf(saved);
+	const { failures } = withStories(explainSaved(saved, undefined, { seeksCures: false }), run);
+	run.close();
+	expect(failures.map(({ story }) => story?.obstacles.length)).toEqual([2]);
 });
