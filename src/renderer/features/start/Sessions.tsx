@@ -30,8 +30,8 @@ export function Sessions(): ReactElement {
 	const hasStorage = useCapability("storage");
 	const [search, setSearch] = useState("");
 	const [visibleCount, setVisibleCount] = useState(pageSize);
-	const { found } = useSessionSearch(search);
-	const matches = search.trim() === "" ? sessions.map((view) => ({ view, hit: { session: view.session } })) : found;
+	const { found, hasAnswer } = useSessionSearch(search);
+	const matches = hasAnswer ? found : sessions.map((view) => ({ view, hit: { session: view.session } }));
 	return (
 		<section aria-labelledby="sessions-title">
 			<div className="section-head">

@@ -15,6 +15,8 @@ export interface SessionSearch {
 	readonly found: readonly FoundSession[];
 	/** `found` is for an earlier query. */
 	readonly isSearching: boolean;
+	/** False without a query, and until the first one is answered. */
+	readonly hasAnswer: boolean;
 }
 
 const noResults = { query: "", hits: [] as readonly SessionHit[] };
@@ -44,5 +46,6 @@ export function useSessionSearch(typed: string): SessionSearch {
 			return view === undefined ? [] : { view, hit };
 		});
 	}, [results, sessions]);
-	return query === "" ? { found: [], isSearching: false } : { found, isSearching: results.query !== query };
+	if (query === "") return { found: [], isSearching: false, hasAnswer: false };
+	return { found, isSearching: results.query !== query, hasAnswer: results.query !== "" };
 }
