@@ -115,11 +115,12 @@ test("the search works by keyboard, says why a result matches, and leaves out cl
 	const results = page.getByRole("navigation", { name: "Search results" }).getByRole("listitem");
 	const focusedText = () => page.locator(":focus").innerText();
 	await field.pressSequentially("HDFS");
-	expect(await results.first().innerText()).toMatch(/^Files on cheap drives\s+Lesson 10.*Key term: HDFS$/s);
+	expect(await results.first().innerText()).toMatch(/^Replication across regions\s+Lab.*Key term: HDFS$/s);
+	expect((await results.allInnerTexts()).join("\n")).toMatch(/^Files on cheap drives\s+Lesson 10/m);
 	expect(await page.locator("search [role=status]").textContent()).toBe(`${await results.count()} results`);
 	expect(await driver.axe()).toEqual([]);
 	for (const key of ["ArrowDown", "ArrowDown", "ArrowUp"]) await keyboard.press(key);
-	expect(await focusedText()).toContain("Files on cheap drives");
+	expect(await focusedText()).toContain("Replication across regions");
 	await keyboard.press("Escape");
 	await page.getByRole("navigation", { name: "Lessons" }).waitFor();
 	await keyboard.type("zebra");
@@ -143,8 +144,7 @@ test("the search works by keyboard, says why a result matches, and leaves out cl
 
 	await field.fill("split brain");
 	await keyboard.press("Enter");
-	await driver.button("Work without a name").click();
-	await page.getByRole("heading", { name: "13. Split-brain" }).waitFor();
+	await page.locator(".lab").getByText("server-1").first().waitFor();
 });
 
 test("the search finds a session by a note, and opens it at that note", async () => {

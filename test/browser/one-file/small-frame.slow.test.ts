@@ -62,9 +62,9 @@ test("a lesson shows its question beside the drawing, and its run does not scrol
 	expect(await findClipped(frame)).toEqual([]);
 
 	await button(frame, "Help").click();
-	await frame.getByRole("searchbox").fill("Phones and tablets");
+	await frame.getByRole("searchbox").fill("Small screens");
 	await frame.locator(".help-result").first().click();
-	await expectInView(frame.getByRole("heading", { name: "Phones and tablets" }), { width: 600, height: 16 });
+	await expectInView(frame.getByRole("heading", { name: "Small screens" }), { width: 600, height: 16 });
 });
 
 test("the workbench fits, and keeps the typed code in full screen and after it", async () => {

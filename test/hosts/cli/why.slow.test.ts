@@ -42,20 +42,17 @@ test("the answer begins with the story, and the JSON has its arrows", async () =
 });
 
 test("the story of an outage that outlasts its repair shows the state after the repair", async () => {
-	const wiped = folder.file("wiped.quorate");
-	const commands = ["2s crash server-1", "2s crash server-2", "2s crash server-3", "2100ms wipe server-1"];
-	const repairs = ["2100ms wipe server-2", "2100ms wipe server-3", ...[1, 2, 3].map((n) => `4s restart server-${n}`)];
-	const options = [...commands, ...repairs].flatMap((line) => ["--at", line]);
-	await record(wiped, ["leader-election", "--free-play", "--until", "9s", ...options]);
-	const { failures } = await whyJson(wiped, "--no-other-values");
+	const forgotten = folder.file("forgotten.quorate");
+	await record(forgotten, ["server-on-fire", "--variant", "dies-with-it", "--until", "14s"]);
+	const { failures } = await whyJson(forgotten, "--no-other-values");
 	const { story } = failures.at(-1) as { story: { atUs: number; reasons: { text: string }[] } };
-	expect(story.atUs).toBeGreaterThan(4_000_000);
-	expect(story.reasons.map(({ text }) => text).join(" ")).toContain("no vote");
+	expect(story.atUs).toBeGreaterThan(9_000_000);
+	expect(story.reasons.map(({ text }) => text).join(" ")).toContain("lost it in a crash");
 });
 
 test("a lesson's session has no story, and one of another version has no service's reason", () =>
 	withSession(path, async (session) => {
-		const storyOf = async () => (await explainSession(session, 0, { runsMax: 1 })).failures[0]?.story;
+		const storyOf = async () => (await explainSession(session, 0, {})).failures[0]?.story;
 		const services = registry as Map<string, NonNullable<ReturnType<typeof registry.get>>>;
 		const server = services.get("ticket-server")!;
 		services.set("ticket-server", { ...server, version: 99 });

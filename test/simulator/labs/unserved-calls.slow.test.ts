@@ -30,6 +30,8 @@ const extraSettings: { readonly [service: string]: object } = {
 	"drives-coordinator": { unitsPerDrive: 0.1 },
 	"name-service": { choose: "any" },
 	shoppers: { arrive: "100ms" },
+	"register-client": { think: "100ms" },
+	"quorum-store": { replicas: 1, read: 1, write: 1 },
 	"exercise-register-probe": { from: "100ms" },
 	"maelstrom-client": { workload: "echo", timeLimit: "1s", recovery: "0s" },
 };

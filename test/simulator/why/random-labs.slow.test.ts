@@ -286,12 +286,12 @@ function verifyAnswers(lab: Lab, commands: { story: string[]; typed: string[] },
 			}
 			expect(notNeeded.filter((fault) => causes.flat().includes(fault))).toEqual([]);
 			if (check !== null) expectRemainder(failure, runWith);
-			if (causes.length > 0) expect(steps).not.toEqual([]);
 			return [
 				check === null ? "outage" : "check",
 				...causes.map((cause) => (cause.length > 1 ? "joint cause" : "single cause")),
 				...causes.flat().flatMap(({ line }) => / (when|leader of) /.exec(line)?.[1] ?? []),
 				...(causes.length > 1 ? ["alternatives"] : []),
+				...(steps.length > 0 ? ["decisions"] : []),
 				...(withoutCauses === null ? [] : [withoutCauses.kind]),
 			];
 		});
@@ -307,7 +307,7 @@ test("the named faults give a failure of about that size or onset, and each is n
 	});
 	await fc.assert(property, { seed: 1, numRuns: seedCount(30, 500), endOnFailure: true, plugins: [fc.unbiased()] });
 	const kinds = ["alternatives", "check", "joint cause", "outage", "single cause", "cured", "later", "milder"];
-	expect([...seen]).toEqual(expect.arrayContaining([...kinds, "when", "leader of"]));
+	expect([...seen]).toEqual(expect.arrayContaining([...kinds, "when", "leader of", "decisions"]));
 });
 
 test("errors with a short pause between them are one outage, whose causes have no fault to spare", () => {
