@@ -1,7 +1,7 @@
 /** `quorate why` on session files, and the same answer in the summary and the report. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { escapeXml } from "../../../src/drawing/svg.ts";
-import { explainSession } from "../../../src/main/batch/why/explain-session.ts";
+import { explainFailures, explainSession } from "../../../src/main/batch/why/explain-session.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { lessonTitleFile } from "../../../src/shared/session/session.ts";
 import { withSession } from "../../support/exports/export-helpers.ts";
@@ -57,7 +57,10 @@ test("a lesson's session has no story, and one of another version has no service
 		const server = services.get("ticket-server")!;
 		services.set("ticket-server", { ...server, version: 99 });
 		const outdated = await storyOf().finally(() => services.set("ticket-server", server));
-		expect(outdated).toMatchObject({ arrows: [{ number: 1 }, { kind: "reply" }], reasons: [{ isGeneral: true }] });
+		expect(outdated).toMatchObject({
+			arrows: [{ number: 1 }, { kind: "reply" }, { number: 2 }, { kind: "reply" }],
+			reasons: [{ isGeneral: true }],
+		});
 		vi.spyOn(session, "labFilePaths").mockReturnValue([...session.labFilePaths(), lessonTitleFile]);
 		expect(await storyOf()).toBeNull();
 	}));
@@ -95,6 +98,21 @@ test("the summary and the report have the same answer, unless it is turned off",
 	// The command line writes a fault as a line of a scenario, and the report like its other times.
 	expect(words(explanation)).toBe(words(out.replaceAll(/\b(\d+)s (crash|restart|pause) /g, "$1.0 s: $2 ")));
 	for (const args of [summary, report]) expect((await runCli([...args, "--no-why"])).out).not.toContain("Cause");
+});
+
+test.each([
+	{ args: ["ping"], hasFailure: false },
+	{ args: ["which-came-first", "--variant", "wall-clock"], hasFailure: true },
+])("the report repeats $args.0, which is still recording, only if something failed", async ({ args, hasFailure }) => {
+	const file = folder.file(`recording-${args[0]}.quorate`);
+	await record(file, args);
+	await withSession(file, async (session) => {
+		const head = session.head(0);
+		vi.spyOn(session, "head").mockReturnValue({ ...head, finished: false, verdicts: [] });
+		const onProgress = vi.fn();
+		await explainFailures(session, 0, { onProgress, runsMax: 1 });
+		expect(onProgress.mock.calls.length > 0).toBe(hasFailure);
+	});
 });
 
 test("the exported cluster tells the same story, but only on request", async () => {
