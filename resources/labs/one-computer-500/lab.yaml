@@ -208,7 +208,7 @@ checks:
     shows: No command ends with an I/O error.
 
 freePlay:
-  experiment: Start 400 tasks. Then choose Crash, and click the name of a rack. How many can the user lose?
+  experiment: Start 400 tasks. Then choose Crash, and click the name of a busy rack. How many can the user lose?
   speed: 1
   actions:
     - { title: Start 400 tasks, nodes: laptop, ask: "primes 200000000 -j 400 &" }
@@ -217,11 +217,11 @@ freePlay:
 
 card:
   experiment:
-    - text: Start 400 tasks. Then choose Crash, and click the name of a rack. Other machines take over its tasks.
+    - text: Start 400 tasks. Then choose Crash, and click the name of a busy rack. Other machines take over its tasks.
       steps:
         - ask laptop "*primes*"
         - [crash @rack-a, crash @rack-b, crash @rack-c, crash @rack-d, crash @rack-e, crash @rack-f, crash @rack-g,
-          crash @rack-h, crash @rack-i, crash @rack-j]
+          crash @rack-h]
     - text: >-
         Write a text, crash names-a, and type cat notes.txt. It still works, because the other two name servers are a
         majority.
