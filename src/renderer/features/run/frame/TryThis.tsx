@@ -23,7 +23,7 @@ const labels = strings.freePlay;
 export function TryThis({ freePlay }: { readonly freePlay: FreePlayPlan }): ReactElement {
 	const isInStory = useStore(
 		useRun().story.store,
-		({ open, untold, origin }) => (open ?? untold) !== null && origin !== null,
+		({ open, untold, asked, origin }) => (open ?? untold ?? asked) !== null && origin !== null,
 	);
 	return (
 		<section className={isInStory ? "free-play is-in-story" : "free-play"} aria-label={labels.title}>

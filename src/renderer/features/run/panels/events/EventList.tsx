@@ -126,6 +126,7 @@ function Rows({ feed, onSelect, note }: EventListProps & { readonly feed: EventF
 				{detail !== "full" && <span>{labels.notShown(detail)}</span>}
 				{!feed.isUnfiltered && note}
 			</p>
+			{rows.length === 0 && <p className="empty">{isLoading ? labels.loading : labels.empty}</p>}
 			<div
 				ref={listRef}
 				className="scroll listbox"
@@ -143,7 +144,6 @@ function Rows({ feed, onSelect, note }: EventListProps & { readonly feed: EventF
 					if (scrollHeight - scrollTop - clientHeight < 60 && !isLast) void feed.loadLater();
 				}}
 			>
-				{rows.length === 0 && <p className="empty">{isLoading ? labels.loading : labels.empty}</p>}
 				<div style={{ blockSize: virtualizer.getTotalSize(), position: "relative" }}>
 					{virtualizer.getVirtualItems().map(({ index, start }) => {
 						const row = rows[index];
