@@ -47,7 +47,7 @@ async function startLongRun(): Promise<RunView> {
 	return run;
 }
 
-test("a branch of a long live run has the account, the state and the events of one that is read anew", async () => {
+test("a branch of a long live run has the account, the state and the events of one that is read from its start", async () => {
 	const parent = await startLongRun();
 	const period = { fromUs: 0, toUs: 225 * secondUs };
 	// The reader answers this only after it has followed the run.

@@ -23,11 +23,14 @@ test.each([
 	expect(shown.map((faults) => faults?.map(({ line }) => line.split(" ")[0]))).toContainEqual(verbs);
 });
 
-test.each(["ab", "ac", "bc"])("the crashes of the one computer's racks %s have a story before any command waits", (racks) => {
-	const typed = [...racks].map((rack) => `3s crash names-${rack} ${rack}1 ${rack}2 ${rack}3 ${rack}4`);
-	const saved = saveRun(labText("one-computer"), { freePlay: true, untilUs: 6_000_000, typed });
-	const run = toldRunOf(saved);
-	const { failures } = withStories(explainSaved(saved, undefined, { seeksCures: false }), run);
-	run.close();
-	expect(failures.map(({ story }) => story?.obstacles.length)).toEqual([2]);
-});
+test.each(["ab", "ac", "bc"])(
+	"the crashes of the one computer's racks %s have a story before any command waits",
+	(racks) => {
+		const typed = [...racks].map((rack) => `3s crash names-${rack} ${rack}1 ${rack}2 ${rack}3 ${rack}4`);
+		const saved = saveRun(labText("one-computer"), { freePlay: true, untilUs: 6_000_000, typed });
+		const run = toldRunOf(saved);
+		const { failures } = withStories(explainSaved(saved, undefined, { seeksCures: false }), run);
+		run.close();
+		expect(failures.map(({ story }) => story?.obstacles.length)).toEqual([2]);
+	},
+);

@@ -63,7 +63,8 @@ test.runIf(hasLibreOffice)(
 		const saved = readFileSync(course.file("texts.csv"), "latin1");
 		expect(saved).toMatch(/;1,5;.*prüfen/);
 		course.write("marks/texts.csv", Buffer.from(saved.replace(";1,5;", ";0,5;"), "latin1"));
-		expect(await course.mark()).not.toContain("quorate:");
+		const warnings = (await course.mark()).match(/^quorate: .*/gm);
+		expect(warnings).toEqual([expect.stringMatching(/read it as Windows-1252.*schön/)]);
 		expect(course.columns(["points"])).toEqual(comments.map((_, index) => (index === 0 ? "4.5" : "5.5")));
 		expect(course.read("marks/texts.csv").match(/;prüfen;'007\r\n/g)).toHaveLength(comments.length);
 		expect(course.pages().slice(1)).toEqual(pages.slice(1));
