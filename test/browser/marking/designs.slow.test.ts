@@ -10,7 +10,7 @@ test("the teacher sees a design's drawing, cost and levels, and opens the run th
 	const { page } = driver;
 	await teacherList(driver).markWithKey(pathOf("canteen.key.json"));
 	await page.getByLabel("Open files…").last().setInputFiles(pathOf("one-region.quorate"));
-	await driver.button(/Ben Okoro, question 1: partly right/).click();
+	await driver.button(/Ben Okoro, question 1: to mark/).click();
 	const drawing = page.getByRole("img", { name: "Drawing of the design" });
 	await drawing.evaluate((image: HTMLImageElement) => image.decode());
 	const text = await page.locator(".marking").innerText();

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { escapeXml } from "../../../src/drawing/svg.ts";
 import { explainFailures, explainSession } from "../../../src/main/batch/why/explain-session.ts";
+import { PastNodes } from "../../../src/main/run/past-nodes.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { lessonTitleFile } from "../../../src/shared/session/session.ts";
 import { withSession } from "../../support/exports/export-helpers.ts";
@@ -50,17 +51,17 @@ test("the story of an outage that outlasts its repair shows the state after the 
 	expect(story.reasons.map(({ text }) => text).join(" ")).toContain("lost it in a crash");
 });
 
-test("a lesson's session has no story, and one of another version has no service's reason", () =>
+test("a lesson's session has no story, and one that does not repeat has no service's reason", () =>
 	withSession(path, async (session) => {
 		const storyOf = async () => (await explainSession(session, 0, {})).failures[0]?.story;
 		const services = registry as Map<string, NonNullable<ReturnType<typeof registry.get>>>;
 		const server = services.get("ticket-server")!;
 		services.set("ticket-server", { ...server, version: 99 });
-		const outdated = await storyOf().finally(() => services.set("ticket-server", server));
-		expect(outdated).toMatchObject({
-			arrows: [{ number: 1 }, { kind: "reply" }, { number: 2 }, { kind: "reply" }],
-			reasons: [{ isGeneral: true }],
-		});
+		const repeated = await storyOf().finally(() => services.set("ticket-server", server));
+		expect(repeated).toMatchObject({ reasons: [{ isGeneral: false }] });
+		const repeats = vi.spyOn(PastNodes.prototype, "isRepeatable").mockResolvedValue(false);
+		const outdated = await storyOf().finally(() => repeats.mockRestore());
+		expect(outdated).toMatchObject({ arrows: [{ number: 1 }, { kind: "reply" }], reasons: [{ isGeneral: true }] });
 		vi.spyOn(session, "labFilePaths").mockReturnValue([...session.labFilePaths(), lessonTitleFile]);
 		expect(await storyOf()).toBeNull();
 	}));
