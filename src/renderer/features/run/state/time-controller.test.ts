@@ -36,7 +36,7 @@ function setUp(mode: "running" | "paused") {
 	const run = new RunController(host, viewOf({ mode, virtualUs: 0 }), plan);
 	const report = (state: { readonly mode: string; readonly virtualUs: number }): void => {
 		const now = { view: { virtualUs: state.virtualUs, events: 0, nodes: [] }, clocks: [] };
-		run.onStatus({ run: viewOf(state), speed: 1, paceRatio: 1, now });
+		run.onStatus({ run: viewOf(state), speed: "max", paceRatio: 1, now });
 	};
 	report({ mode, virtualUs: 2_900 });
 	onTestFinished(() => {
