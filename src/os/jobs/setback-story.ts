@@ -11,7 +11,7 @@ import type { JobRecord } from "./records.ts";
 /** The records of one job, in log order. */
 type Records = readonly LoggedFact<JobRecord>[];
 
-/** No save waits longer for a replica. */
+/** How far back the start of a save is sought. */
 const saveSecondsMax = 10;
 
 const runsOn = ({ value }: Records[number], node: string): boolean => value.owner === node || value.helper === node;
