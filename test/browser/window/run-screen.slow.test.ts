@@ -31,13 +31,13 @@ async function boxOf(selector: string): Promise<{ x: number; y: number; width: n
 }
 
 // One test, because a reload for each lab would double the time.
-test("a lab opens with 60% of the window for the cluster and its terminal, and at most 27 controls", async () => {
+test("a lab opens with 60% of the window for the cluster and its terminal or film, and at most 27 controls", async () => {
 	for (const lab of labs) {
 		await openRun({ lab, freePlay: true });
 		await driver.button("Play").waitFor();
 		for (const size of sizes) {
 			await driver.page.setViewportSize(size);
-			const parts = await driver.page.locator(".tabbed, .terminal").all();
+			const parts = await driver.page.locator(".tabbed, .terminal, .side-top > .film-screen").all();
 			const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
 			const area = boxes.reduce((sum, box) => sum + (box === null ? 0 : box.width * box.height), 0);
 			expect(area / (size.width * size.height), lab).toBeGreaterThanOrEqual(0.6);
