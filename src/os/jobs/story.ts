@@ -13,7 +13,7 @@ import { readWorkerConfig } from "./config.ts";
 import { newMessage, statusMessage, workerServiceName } from "./contract.ts";
 import { effectApplied, jobRecorded, jobTakenOver, workerInspection } from "./fact-names.ts";
 import { isOver, type JobRecord } from "./records.ts";
-import { lostCheckpointWrite, tellSetbacks } from "./setback-story.ts";
+import { checkpointStall, tellSetbacks } from "./setback-story.ts";
 import { stepWorkId } from "./work.ts";
 
 const title = "Why this job is stuck";
@@ -116,11 +116,12 @@ function* explainStandstill(
 		);
 	if (hasCrashed) return null;
 	// Without fencing, the worker that is furthest ahead need not be the recorded owner.
-	const furthest = records.find(({ value }) => value.done === done)?.node ?? owner;
-	const stall = lostCheckpointWrite(scene, owner, atUs) ?? lostCheckpointWrite(scene, furthest, atUs);
+	const doneMax = records.reduce((most, { value }) => Math.max(most, value.done), 0);
+	const furthest = records.filter(({ value }) => value.done === doneMax).map(({ node }) => node);
+	const [stall] = [...new Set([owner, ...furthest])].flatMap((worker) => checkpointStall(scene, worker, atUs) ?? []);
 	if (stall !== undefined) {
-		const detail = `${stall.from} waits until its checkpoint is saved.`;
-		const reason = reasonAt(stall.from, "jobs.awaitsCheckpoint", headline, detail);
+		const detail = `${stall.worker} waits until its checkpoint is ${stall.isLoad ? "loaded" : "saved"}.`;
+		const reason = reasonAt(stall.worker, "jobs.awaitsCheckpoint", headline, detail);
 		return { ...tale(reason), ...tellSetbacks(records, scene, { atUs, stall }) };
 	}
 	if (takeover === undefined || takeover.value.step >= done) return null;

@@ -58,6 +58,8 @@ export interface Scene {
 	readonly sinceUs: number;
 	/** Nothing later is known. */
 	readonly untilUs: number;
+	/** The times of the faults that experiments have blamed; empty if none is known. They select, but prove nothing. */
+	readonly causesUs: readonly number[];
 	/** The nodes that run a service, in the plan's order. */
 	nodesOf(service: string): readonly string[];
 }

@@ -107,9 +107,11 @@ const cases: readonly ReasonCase[] = [
 	{
 		code: "jobs.recomputes",
 		lab: "server-on-fire",
-		variant: "two-writes",
-		until: "8500ms",
-		text: "machine-3 has to repeat steps: it continues job 1 from the checkpoint after step 15.",
+		variant: "no-faults",
+		parameters: { checkpointSteps: "0" },
+		commands: ["5s crash machine-1"],
+		until: "10s",
+		text: "machine-2 has to repeat steps: it continues job 1 without a checkpoint.",
 	},
 	{
 		code: "jobs.awaitsCheckpoint",
@@ -118,6 +120,24 @@ const cases: readonly ReasonCase[] = [
 		commands: ["4s crash machine-2 machine-3"],
 		until: "7s",
 		text: "Job 1 stands still: machine-1 waits until its checkpoint is saved.",
+	},
+	{
+		// The block is lost after machine-3 has passed it on.
+		code: "jobs.awaitsCheckpoint",
+		lab: "server-on-fire",
+		variant: "no-faults",
+		seed: 1,
+		commands: ["4s crash machine-1 machine-4"],
+		until: "8s",
+		text: "Job 1 stands still: machine-2 waits until its checkpoint is saved.",
+	},
+	{
+		code: "jobs.awaitsCheckpoint",
+		lab: "server-on-fire",
+		variant: "no-faults",
+		commands: ["4s crash machine-1 machine-2"],
+		until: "8s",
+		text: "Job 1 stands still: machine-4 waits until its checkpoint is loaded.",
 	},
 	{
 		code: "jobs.noFence",

@@ -9,6 +9,8 @@ export interface ReasonCase {
 	readonly code: string;
 	readonly lab: string;
 	readonly variant?: string;
+	readonly parameters?: { readonly [name: string]: string };
+	readonly seed?: number;
 	readonly commands?: readonly string[];
 	readonly until: string;
 	/** Default: the story is that of the first outage. */
@@ -17,9 +19,10 @@ export interface ReasonCase {
 }
 
 /** @returns the sentence of the case's code, or else the codes that the story has */
-export function toldReason({ code, lab, variant, commands = [], until, check }: ReasonCase): string {
-	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, ...(variant !== undefined && { variant }) });
-	const run = new ToldRun(plan, { seed: 42, commands, untilUs: parseDurationUs(until) });
+export function toldReason(told: ReasonCase): string {
+	const { code, lab, variant, parameters = reducedParameters[lab] ?? {}, seed = 42, commands = [], until, check } = told;
+	const plan = labPlan(lab, { parameters, ...(variant !== undefined && { variant }) });
+	const run = new ToldRun(plan, { seed, commands, untilUs: parseDurationUs(until) });
 	const { reasons } = trueStoryOf(run, check);
 	run.close();
 	const reason = reasons.find((one) => one.code === code);

@@ -7,6 +7,7 @@ import { explainSaved, saveRun, toldRunOf, withStories } from "./explain-inline.
 test.each([
 	["three-copies", "no-repairs", ["wipe", "wipe", "ask"]],
 	["server-on-fire", "", ["crash", "crash", "crash", "crash"]],
+	["server-on-fire", "no-fence", ["crash", "crash", "crash"]],
 	["split-brain", "late-write", ["clog"]],
 	["quorum-of-three", "", ["cut", "cut", "crash"]],
 	["quorum-of-three", "no-third-vote", ["cut", "crash"]],

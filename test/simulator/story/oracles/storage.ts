@@ -225,15 +225,16 @@ export const storageOracles: Oracles = {
 		}),
 	},
 	"jobs.awaitsCheckpoint": {
-		"Job TEXT stands still: NODE waits until its checkpoint is saved.": (told, id, worker) => {
-			const saves = (kind: "spanStarted" | "spanFinished") =>
-				told.truth.events(kind).filter(({ node, fields }) => node === worker && fields.name === "files.save");
-			const save = saves("spanStarted").findLast(({ atUs }) => atUs <= told.atUs);
-			const end = saves("spanFinished").find(({ fields }) => fields.spanSequence === save?.fields.spanSequence);
+		"Job TEXT stands still: NODE waits until its checkpoint is (saved|loaded).": (told, id, worker, verb) => {
+			const name = verb === "saved" ? "files.save" : "files.open";
+			const spans = (kind: "spanStarted" | "spanFinished") =>
+				told.truth.events(kind).filter(({ node, fields }) => node === worker && fields.name === name);
+			const start = spans("spanStarted").findLast(({ atUs }) => atUs <= told.atUs);
+			const end = spans("spanFinished").find(({ fields }) => fields.spanSequence === start?.fields.spanSequence);
 			return {
 				...speaks(told, worker),
 				"it has worked on that job": facts(told, jobRecorded, worker).some(({ body }) => body.id === id),
-				"it runs, and a save is under way": isUp(told, worker) && !!save && (end?.atUs ?? Infinity) > told.atUs,
+				"it runs, and that is under way": isUp(told, worker) && !!start && (end?.atUs ?? Infinity) > told.atUs,
 			};
 		},
 	},
