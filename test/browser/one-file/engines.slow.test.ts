@@ -19,8 +19,8 @@ import { buildPageFirst } from "./page-fixture.ts";
 
 type Session = Pick<BrowserSession, "goto" | "evaluate" | "close">;
 
-/** The page has no node threads and no real processes. */
-const supportedRuns = storedRuns.filter((run) => run !== "misbehaving" && run !== "process");
+/** The page has no node threads, no real processes and no Python. */
+const supportedRuns = storedRuns.filter((run) => !["misbehaving", "process", "python-pool"].includes(run));
 const runs = sample(supportedRuns, ["ping", "clock-sync", "files-user", "front-door", "leader-election", "program"]);
 const timeout = 600_000;
 const recursions = {
