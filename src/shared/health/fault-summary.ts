@@ -137,26 +137,36 @@ const separatingKinds: readonly CommandKind[] = ["partition", "cut", "hold"];
 
 /**
  * Like `summariseFaults`, for the faults that cost a service its quorum. A member that is starting again is still
- * missing, so the last clauses count it with those that are down.
+ * missing, so the last clauses count it with those that are down. If "3 nodes are down" would leave out other nodes
+ * that are down, the members can only be named.
  */
 export function summariseQuorumFaults(
 	{ members = [], isCutOff = false, lacksSpace = false }: QuorumNeed,
 	state: FaultState,
 	lab: Lab,
 ): readonly string[] {
-	const findings = findConditions(state, lab.plan).filter((finding) => {
+	const conditions = findConditions(state, lab.plan);
+	const findings = conditions.filter((finding) => {
 		const node = nodeOf(finding);
 		if (node === undefined) return isCutOff && separatingKinds.includes(finding.kind);
 		return members.includes(node) && (lacksSpace ? finding.kind === "fillDisk" : stoppingKinds.includes(finding.kind));
 	});
-	if (!findings.some(({ kind }) => kind === "restart")) return summarise(findings, state, lab);
+	const kinds = new Set(findings.map(({ kind }) => kind));
+	const nodes = findings.flatMap((finding) => nodeOf(finding) ?? []);
+	const isPart = conditions
+		.flatMap((other) => (kinds.has(other.kind) ? (nodeOf(other) ?? []) : []))
+		.some((other) => !nodes.includes(other) && nodesNoun([...nodes, other], lab.plan) === nodesNoun(nodes, lab.plan));
+	if (isPart && namesOf(nodes, withoutOffNodes(lab, state)).length > namesMax) return [];
+	const clausesOf = (some: readonly Finding[]): readonly string[] =>
+		summarise(some, state, lab).slice(0, isPart ? 1 : undefined);
+	if (!kinds.has("restart")) return clausesOf(findings);
 	const merged = findings.map(
 		(finding): Finding =>
 			finding.kind === "crash" || finding.kind === "restart"
 				? { ...finding, kind: "crash", condition: { ...finding.condition, ...unavailable } }
 				: finding,
 	);
-	return [...summarise(findings, state, lab), ...summarise(merged, state, lab)];
+	return [...clausesOf(findings), ...clausesOf(merged)];
 }
 
 function summarise(findings: readonly Finding[], state: FaultState, lab: Lab): readonly string[] {

@@ -132,6 +132,12 @@ test.each([
 		"crash store-1 store-2 store-3 store-4",
 		"Not working: 4 nodes are down. A write needs 2 of 3 replicas.",
 	],
+	[
+		"three-copies",
+		2,
+		"crash @texas @ireland @tokyo",
+		"Not working: the name service needs 3 of its 5 servers. 3 faults are active.",
+	],
 ])("%s gives a lost majority as its reason before any work is late, at %d s", (lab, seconds, line, sentence) => {
 	const input = freePlayAt(lab, seconds * 1.01, [seconds, line]);
 	expect(input.health.outages).toEqual([]);

@@ -144,7 +144,6 @@ function userDrafts(situation: Situation): readonly Draft[] {
 	if (user === null || verdict.kind === "blocked" || verdict.kind === "starting") return [];
 	if (verdict.kind === "outage") {
 		const { symptom } = verdict.outage;
-		// Without the quorum, the count of its missing members would read as that of all machines that are down.
 		const sequels = faultCount === 0 ? [labels.noFault] : quorumFaults.slice(0, 1);
 		const explained = sequels.map((sequel) => [symptom, sequel]);
 		return [...explained, ...quorumDrafts(situation), ...troubleDrafts(situation, symptom)];
