@@ -2,6 +2,7 @@
 
 import { blamedFaults, type ExplainedFailure, type ExplainedFault, effectsOf } from "../../shared/batch/explanation.ts";
 import { required } from "../../shared/errors.ts";
+import { reactionUs } from "../../shared/health/witnesses.ts";
 import { describeHarms, filterHarms, harmsWithin } from "./harm.ts";
 import type { OutageCourse, TrackedFailure } from "./tracked-failure.ts";
 
@@ -75,10 +76,17 @@ function asWhole(failure: ExplainedFailure): ExplainedFailure {
 	return amount === undefined ? failure : { ...failure, withoutCauses: { kind: "milder", amount, isLasting: false } };
 }
 
-/** Whether the outage began before any fault of its cause, so that its beginning has another one. */
-function precedesCause(failure: ExplainedFailure): boolean {
+/**
+ * Whether the outage's beginning has another cause: it came before any fault of this one, or well before the last, and
+ * the experiments were only about later work.
+ */
+function precedesCause(failure: ExplainedFailure, group: Group): boolean {
 	const timesUs = blamedFaults(failure).flatMap((cause) => cause.map((fault) => completedUs([fault])));
-	return timesUs.length > 0 && (failure.outage?.fromUs ?? Infinity) < Math.min(...timesUs);
+	if (timesUs.length === 0) return false;
+	const fromUs = failure.outage?.fromUs ?? Infinity;
+	const causedUs = completedUs(firstCauseOf(failure));
+	const isAboutLaterWork = group.every((answer) => courseOf(answer).askedUs >= causedUs);
+	return fromUs < Math.min(...timesUs) || (isAboutLaterWork && fromUs + reactionUs <= causedUs);
 }
 
 /** The heading of a part of an outage counts only its own phases and kinds of work. */
@@ -124,7 +132,9 @@ export function mergeAnswers(answers: readonly Answer[], toleranceUs: number): r
 	const outages = [...byOutage.values()].flatMap((own) => {
 		const groups = groupByReasons(own);
 		const joined = groups.map(joinGroup);
-		const hasUnexplainedBeginning = joined.every(precedesCause);
+		const hasUnexplainedBeginning = joined.every((failure, position) =>
+			precedesCause(failure, groups[position] as Group),
+		);
 		return joined.map((failure, position) => {
 			if (groups.length === 1 && !hasUnexplainedBeginning) return asWhole(failure);
 			const part = asPart(failure, groups[position] as Group);

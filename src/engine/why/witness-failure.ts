@@ -55,8 +55,11 @@ class WitnessComparison {
 	readonly toUs: number;
 	readonly #witness: IncidentWitness;
 	readonly #toleranceUs: number;
+	/** Work of the phase that the saved run shows to be bad only after the next fault, which may be the reason. */
+	readonly #undecided: readonly BadWork[];
 
-	constructor(witness: IncidentWitness, { outages }: ObservedRun, toleranceUs: number) {
+	constructor(witness: IncidentWitness, original: ObservedRun, toleranceUs: number) {
+		const { outages } = original;
 		const { phase, work, incident } = witness;
 		const lastUs = lastUsOf(incident.harms);
 		// The neighbouring outages must not pass for this one.
@@ -67,6 +70,10 @@ class WitnessComparison {
 		this.toUs = Math.min(phase.toUs, lastUs + toleranceUs, (lastUs + nextUs) / 2 + 1);
 		this.#witness = witness;
 		this.#toleranceUs = toleranceUs;
+		const nextFaultUs = this.nextFaultUsIn(original);
+		this.#undecided = incident.harms
+			.flatMap(({ units }) => units)
+			.filter((unit) => this.#isAlike(unit) && unit.askedUs > work.askedUs && unit.noticedUs >= nextFaultUs);
 	}
 
 	/** What a later fault does is no part of the question. */
@@ -82,8 +89,12 @@ class WitnessComparison {
 	/** The harm to the witness's kind of work in its phase, as it is known by a time. */
 	harmsIn(run: ObservedRun, knownUs: number): readonly Harm[] {
 		const { fromUs, toUs } = this;
-		const isInPhase = ({ askedUs, endUs }: BadWork): boolean =>
-			askedUs < toUs && (askedUs >= fromUs || endUs >= this.#witness.atUs);
+		const { work, phase, atUs } = this.#witness;
+		// Older work that fails in the phase may do so a moment sooner in another run.
+		const failsFromUs =
+			work.hasFailed && work.askedUs < phase.fromUs ? Math.max(phase.fromUs, atUs - reactionUs) : atUs;
+		const isInPhase = ({ askedUs, endUs, hasFailed }: BadWork): boolean =>
+			askedUs < toUs && (askedUs >= fromUs || endUs >= (hasFailed ? failsFromUs : atUs));
 		const harms = filterHarms(harmsOf(run), (unit) => this.#isAlike(unit) && isInPhase(unit));
 		return harmsWithin(harms, { fromUs, toUs: knownUs });
 	}
@@ -137,7 +148,8 @@ class WitnessComparison {
 			const inScope = all.filter(isInScope);
 			const streams = run.timelyWork.filter((stream) => this.#isAlike(stream) && isInScope(stream));
 			// Work that was served before the phase's fault says nothing about it.
-			const timelyCount = countTimely(streams, Math.max(this.fromUs, this.#witness.phase.fromUs), this.toUs);
+			const timelyFromUs = Math.max(this.fromUs, this.#witness.phase.fromUs);
+			const timelyCount = countTimely(streams, timelyFromUs, this.toUs);
 			// Older work stands in for a new request only if its asker has got no further.
 			const fresh = inScope.filter(({ askedUs }) => askedUs >= this.fromUs);
 			const isFresh = work.askedUs >= this.#witness.phase.fromUs && fresh.length + timelyCount > 0;
@@ -149,7 +161,11 @@ class WitnessComparison {
 			const stillRatio = this.#standstillRatio(inScope, streams, comparedUs);
 			const badRatio = bad.some((unit) => this.#suffersAsMuch(unit)) ? Math.max(bad.length / total, stillRatio) : 0;
 			const failedRatio = bad.filter(({ hasFailed }) => hasFailed).length / total;
-			return { badRatio, failedRatio, servedRatio: Math.min((timelyCount + lateCount) / total, 1 - stillRatio) };
+			// Work that a run serves only because it lacks the next fault is no difference in this phase.
+			const decidedUs = this.#undecided.filter(isInScope).reduce((us, unit) => Math.min(us, unit.askedUs), this.toUs);
+			const decidedCount = bad.length === 0 ? timelyCount : countTimely(streams, timelyFromUs, decidedUs);
+			const servedRatio = (decidedCount + lateCount) / (decidedCount + bad.length);
+			return { badRatio, failedRatio, servedRatio: Math.min(servedRatio, 1 - stillRatio) };
 		}
 		return { badRatio: 0, failedRatio: 0, servedRatio: 0 };
 	}

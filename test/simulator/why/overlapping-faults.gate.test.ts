@@ -25,3 +25,11 @@ test("no story contradicts its cause, and most failures have one", { timeout: 3_
 	const sumOf = (field: "failureCount" | "withheldCount"): number => runs.reduce((sum, run) => sum + run[field], 0);
 	expect(sumOf("withheldCount") / sumOf("failureCount")).toBeLessThan(withheldRatioMax);
 });
+
+test.each([
+	["old work that fails 5 ms sooner without a fault is the same failure", "bank-snapshot", 60],
+	["a visit that only the next fault spoils does not put the blame on idle workers", "web-shop", 3768],
+	["an answer about a later job step does not claim the outage's beginning", "server-on-fire", 2669],
+])("%s", async (_, lab, seed) => {
+	expect(compareStoriesWithBlame(await scheduleOf(lab, seed)).contradictions).toEqual([]);
+});
