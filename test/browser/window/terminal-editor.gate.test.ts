@@ -141,6 +141,16 @@ test("an editor that is left while it offers a completion does not disturb the n
 	await expectCode("print");
 });
 
+test("typing replaces the line that an example has put at the prompt", async () => {
+	await openComputer();
+	await driver.button("Example: a pool").click();
+	await expect.poll(() => editor().code(), eventually).toContain("with Pool() as pool");
+	await expect.poll(() => terminal.prompt.inputValue(), eventually).toBe("python primes.py");
+	await driver.keyboard.press("Escape");
+	await driver.keyboard.type("python primes.py > out");
+	expect(await terminal.prompt.inputValue()).toBe("python primes.py > out");
+});
+
 test("a student breaks the example, and mends it from the traceback", async () => {
 	await openComputer();
 	await driver.button("Example: a pool").click();

@@ -30,8 +30,12 @@ export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement 
 		const field = fieldRef.current;
 		field?.setSelectionRange(field.value.length, field.value.length);
 	}, [fieldRef]);
+	const isSuggested = useStore(input, (state) => state.draft === state.suggestion);
+	useLayoutEffect(() => {
+		if (isSuggested) fieldRef.current?.setSelectionRange(0, draft.length);
+	}, [fieldRef, isSuggested, draft]);
 	const setDraft = (text: string): void => {
-		input.set({ draft: text, problem: "", note: "" });
+		input.set({ draft: text, suggestion: null, problem: "", note: "" });
 		setChoices([]);
 		onType();
 	};

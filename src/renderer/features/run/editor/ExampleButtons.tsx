@@ -37,7 +37,7 @@ async function openExample(
 	const edits = files.map(({ path }, index) => ({ laptop, line: `edit ${path}`, afterUs, staysBehind: index > 0 }));
 	input.set({ problem: "", awaitedLines: [...awaitedLines, ...edits] });
 	const isPromptFree = unfinished === "" && (draft === "" || examples.some((other) => other.runLine === draft));
-	if (isPromptFree) input.set({ draft: runLine, note: labels.exampleNote, recall: null });
+	if (isPromptFree) input.set({ draft: runLine, suggestion: runLine, note: labels.exampleNote, recall: null });
 }
 
 export function ExampleButtons(): readonly ReactElement[] {

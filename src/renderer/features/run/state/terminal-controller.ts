@@ -17,6 +17,8 @@ export interface TerminalInput {
 	readonly problem: string;
 	/** A remark on the draft, until the user edits or sends it. */
 	readonly note: string;
+	/** A line that Quorate has put at the prompt. Until the user edits it, it is selected, so that typing replaces it. */
+	readonly suggestion: string | null;
 	/** Texts that had to leave the prompt unsent, each with the number of lines that the history had then. */
 	readonly unsent: readonly { readonly text: string; readonly position: number }[];
 	/** The lines that the arrow keys step through, with the user's edits; null before the first step. */
@@ -33,6 +35,7 @@ const emptyInput: TerminalInput = {
 	sending: [],
 	problem: "",
 	note: "",
+	suggestion: null,
 	unsent: [],
 	recall: null,
 	laptop: null,
