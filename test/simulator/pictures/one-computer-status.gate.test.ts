@@ -32,10 +32,10 @@ test("long computations, a queue for the cores, mistakes, kill and Ctrl+C are no
 		typed(43, "kill 1"),
 	];
 	const sentences = sentencesOf(48, faults).filter((sentence) => !/^(?:Starting|Ready)/.test(sentence));
-	const queue = /^Working: \d+ tasks? waits? for a free core, and the user has seen no error\.$/;
+	const queue = /^Working: \d+ tasks? waits? for a free core, and the cluster has caused no error\.$/;
 	expect(sentences.filter((sentence) => queue.test(sentence))).not.toEqual([]);
 	expect(new Set(sentences.filter((sentence) => !queue.test(sentence)))).toEqual(
-		new Set(["Working: the user has seen no error."]),
+		new Set(["Working: the user has seen no error.", "Working: the cluster has caused no error."]),
 	);
 });
 

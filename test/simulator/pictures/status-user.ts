@@ -54,7 +54,7 @@ export class UserTruth {
 	check(sentence: string, moment: LabMoment, context: string): void {
 		expect(sentence, context).not.toMatch(/\bnodes?\b/);
 		if (sentence.includes("typed nothing")) expect(this.#hasTyped, context).toBe(false);
-		if (sentence.includes("seen no error")) expect(this.#failedWords, context).toEqual([]);
+		if (/(?:seen|caused) no error/.test(sentence)) expect(this.#failedWords, context).toEqual([]);
 		const [, errorCount] = /(\d+) I\/O errors?/.exec(sentence) ?? [];
 		if (errorCount !== undefined) expect(this.#failedWords, context).toHaveLength(Number(errorCount));
 		const [, failedWord] = /working: (\S+).* ended with an I\/O error/.exec(sentence) ?? [];

@@ -63,6 +63,8 @@ export class ExperienceNarration {
 	#noSpaceCount = 0;
 	#errorCount = 0;
 	#hasSucceededSinceError = false;
+	/** The user has seen an error of their own, such as a traceback. */
+	#hasMadeMistake = false;
 
 	constructor(run: Narration, laptops: readonly number[]) {
 		this.#run = run;
@@ -108,6 +110,7 @@ export class ExperienceNarration {
 	#onLine({ state, printed, tookUs = 0 }: FactValue<typeof lineTyped>, { atUs }: Source): void {
 		if (state === undefined || printed !== undefined) return;
 		this.#hasBegun = true;
+		if (state === "refused") this.#hasMadeMistake = true;
 		if (state === "ioError") this.#errorCount++;
 		if (state === "ioError" || state === "done") this.#hasSucceededSinceError = state === "done";
 		if (state === "ioError" || state === "interrupted")
@@ -196,7 +199,7 @@ export class ExperienceNarration {
 	#describeUser(): string {
 		if (!this.#hasBegun) return "the user has typed nothing yet";
 		const allCount = this.#errorCount + this.#noSpaceCount;
-		if (allCount === 0) return "the user has seen no error";
+		if (allCount === 0) return this.#hasMadeMistake ? "the cluster has caused no error" : "the user has seen no error";
 		if (this.#errorCount === 0) return `the user has seen ${pluralise(allCount, '"No space left" error')}`;
 		if (this.#noSpaceCount > 0) return `the user has seen ${pluralise(allCount, "error")}`;
 		const errors = pluralise(this.#errorCount, "I/O error");
