@@ -2,6 +2,7 @@
 import { StepForward } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
 import type { FailureCauses } from "../../../../../contract/cause-calls.ts";
+import { capitalise } from "../../../../../shared/check/check-sentence.ts";
 import { reasonText, type StorySentence, type StorySubject } from "../../../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun } from "../../../../parts/context.ts";
@@ -10,6 +11,7 @@ import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import type { Failure, OpenStory } from "../../state/story-controller.ts";
 import { isToldBy, type ToldStory } from "../../state/story-failure.ts";
+import { useStatusSentence } from "../../status/use-status-sentence.ts";
 import { Sentence } from "./Sentence.tsx";
 import "./story.css";
 
@@ -37,11 +39,16 @@ export function UntoldFailure({
 	readonly subject: StorySubject;
 	readonly note: string;
 }): ReactElement {
-	const failures = useStore(useRun().story.store, (state) => state.failures);
+	const run = useRun();
+	const failures = useStore(run.story.store, (state) => state.failures);
 	const label = failures.find((failure) => isSameFailure(failure.subject, subject))?.label ?? labels.failure;
+	// A lost quorum needs no experiment, and a status sentence about a user has no room for it.
+	const { user, lostQuorum } = useStatusSentence(run).situation;
+	const reason = subject.kind === "outage" && user !== null ? lostQuorum : null;
 	return (
 		<section className="untold-failure" aria-label={label}>
 			<Heading key={JSON.stringify(subject)} text={label} />
+			{reason !== null && <p>{capitalise(reason)}.</p>}
 			<p className="soft">{note}</p>
 		</section>
 	);
