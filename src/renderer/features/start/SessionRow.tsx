@@ -139,7 +139,11 @@ export function SessionRow({
 					) : isShort ? (
 						<span className="session-facts">
 							{mode !== undefined && <LiveChip isPaused={mode === "paused"} />}
-							{mode === undefined && <NoWrapUnits text={`${date}, ${progressText(content)}`} />}
+							{mode === undefined && (
+								<span>
+									<NoWrapUnits text={`${date}, ${progressText(content)}`} />
+								</span>
+							)}
 						</span>
 					) : (
 						<span className="session-facts">
