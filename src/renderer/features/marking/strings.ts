@@ -18,7 +18,7 @@ export const markingStrings = {
 		counts: (students: number, remaining: number, hasWaitingFiles: boolean) => {
 			const count = `${pluralise(students, "student")}.`;
 			if (remaining > 0) return `${count} ${pluralise(remaining, "answer")} left to mark.`;
-			return hasWaitingFiles ? count : `${count} All answers are marked.`;
+			return hasWaitingFiles || students === 0 ? count : `${count} All answers are marked.`;
 		},
 		anonymously: "Mark anonymously",
 		save: "Save the marks…",
