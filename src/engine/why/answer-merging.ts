@@ -78,15 +78,15 @@ function asWhole(failure: ExplainedFailure): ExplainedFailure {
 
 /**
  * Whether the outage's beginning has another cause: it came before any fault of this one, or well before the last, and
- * the experiments were only about later work.
+ * the answer is only about a later part or later work.
  */
-function precedesCause(failure: ExplainedFailure, group: Group): boolean {
+function precedesCause(failure: ExplainedFailure, group: Group, isPart: boolean): boolean {
 	const timesUs = blamedFaults(failure).flatMap((cause) => cause.map((fault) => completedUs([fault])));
 	if (timesUs.length === 0) return false;
 	const fromUs = failure.outage?.fromUs ?? Infinity;
 	const causedUs = completedUs(firstCauseOf(failure));
-	const isAboutLaterWork = group.every((answer) => courseOf(answer).askedUs >= causedUs);
-	return fromUs < Math.min(...timesUs) || (isAboutLaterWork && fromUs + reactionUs <= causedUs);
+	const isLater = isPart || group.every((answer) => courseOf(answer).askedUs >= causedUs);
+	return fromUs < Math.min(...timesUs) || (isLater && fromUs + reactionUs <= causedUs);
 }
 
 /** The heading of a part of an outage counts only its own phases and kinds of work. */
@@ -133,7 +133,7 @@ export function mergeAnswers(answers: readonly Answer[], toleranceUs: number): r
 		const groups = groupByReasons(own);
 		const joined = groups.map(joinGroup);
 		const hasUnexplainedBeginning = joined.every((failure, position) =>
-			precedesCause(failure, groups[position] as Group),
+			precedesCause(failure, groups[position] as Group, groups.length > 1),
 		);
 		return joined.map((failure, position) => {
 			if (groups.length === 1 && !hasUnexplainedBeginning) return asWhole(failure);

@@ -30,6 +30,7 @@ test.each([
 	["old work that fails 5 ms sooner without a fault is the same failure", "bank-snapshot", 60],
 	["a visit that only the next fault spoils does not put the blame on idle workers", "web-shop", 3768],
 	["an answer about a later job step does not claim the outage's beginning", "server-on-fire", 2669],
+	["answers about later parts admit that the outage began earlier", "web-shop", 3776],
 ])("%s", async (_, lab, seed) => {
 	expect(compareStoriesWithBlame(await scheduleOf(lab, seed)).contradictions).toEqual([]);
 });
