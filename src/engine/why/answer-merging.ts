@@ -76,17 +76,12 @@ function asWhole(failure: ExplainedFailure): ExplainedFailure {
 	return amount === undefined ? failure : { ...failure, withoutCauses: { kind: "milder", amount, isLasting: false } };
 }
 
-/**
- * Whether the outage's beginning has another cause: it came before any fault of this one, or well before the last, and
- * the answer is only about a later part or later work.
- */
-function precedesCause(failure: ExplainedFailure, group: Group, isPart: boolean): boolean {
+/** Whether the outage began before any fault of its cause, or well before the last. Its beginning is then unexplained. */
+function precedesCause(failure: ExplainedFailure): boolean {
 	const timesUs = blamedFaults(failure).flatMap((cause) => cause.map((fault) => completedUs([fault])));
 	if (timesUs.length === 0) return false;
 	const fromUs = failure.outage?.fromUs ?? Infinity;
-	const causedUs = completedUs(firstCauseOf(failure));
-	const isLater = isPart || group.every((answer) => courseOf(answer).askedUs >= causedUs);
-	return fromUs < Math.min(...timesUs) || (isLater && fromUs + reactionUs <= causedUs);
+	return fromUs < Math.min(...timesUs) || fromUs + reactionUs <= completedUs(firstCauseOf(failure));
 }
 
 /** The heading of a part of an outage counts only its own phases and kinds of work. */
@@ -132,9 +127,7 @@ export function mergeAnswers(answers: readonly Answer[], toleranceUs: number): r
 	const outages = [...byOutage.values()].flatMap((own) => {
 		const groups = groupByReasons(own);
 		const joined = groups.map(joinGroup);
-		const hasUnexplainedBeginning = joined.every((failure, position) =>
-			precedesCause(failure, groups[position] as Group, groups.length > 1),
-		);
+		const hasUnexplainedBeginning = joined.every(precedesCause);
 		return joined.map((failure, position) => {
 			if (groups.length === 1 && !hasUnexplainedBeginning) return asWhole(failure);
 			const part = asPart(failure, groups[position] as Group);

@@ -31,6 +31,7 @@ test.each([
 	["a visit that only the next fault spoils does not put the blame on idle workers", "web-shop", 3768],
 	["an answer about a later job step does not claim the outage's beginning", "server-on-fire", 2669],
 	["answers about later parts admit that the outage began earlier", "web-shop", 3776],
+	["a fault that turns a late command into a failed one does not explain the beginning", "three-copies", 8401],
 ])("%s", async (_, lab, seed) => {
 	expect(compareStoriesWithBlame(await scheduleOf(lab, seed)).contradictions).toEqual([]);
 });
