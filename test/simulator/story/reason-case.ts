@@ -20,7 +20,8 @@ export interface ReasonCase {
 
 /** @returns the sentence of the case's code, or else the codes that the story has */
 export function toldReason(told: ReasonCase): string {
-	const { code, lab, variant, parameters = reducedParameters[lab] ?? {}, seed = 42, commands = [], until, check } = told;
+	const { code, lab, variant, seed = 42, commands = [], until, check } = told;
+	const parameters = told.parameters ?? reducedParameters[lab] ?? {};
 	const plan = labPlan(lab, { parameters, ...(variant !== undefined && { variant }) });
 	const run = new ToldRun(plan, { seed, commands, untilUs: parseDurationUs(until) });
 	const { reasons } = trueStoryOf(run, check);
