@@ -69,7 +69,7 @@ function settingRows(service: string): RowGroup {
 function describeFreePlay(service: string): string {
 	const effect = settingsOf(service).find(isEndless)?.help.replace(` ${endlessNote}`, "");
 	if (effect === undefined) return "";
-	return `In free play (${code("endless: on")}), ${effect.charAt(0).toLowerCase()}${effect.slice(1)}`;
+	return `In free play, ${effect.charAt(0).toLowerCase()}${effect.slice(1)}`;
 }
 
 /** @param earlierServices those above it on its page */
