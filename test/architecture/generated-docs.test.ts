@@ -30,7 +30,7 @@ test.each([
 		"| `period` | The time between two tickets. | at least 1ms | `1s` |",
 		"| `timeout` | How long the client waits for an answer. | at least 1ms | `500ms` |",
 		"",
-		"In free play (`endless: on`), users can take a ticket.",
+		"In free play, users can take a ticket.",
 	];
 	expect(regenerate(page("| old |"), pages)).toBe(page(rows.join("\n")));
 	expect(countWords(page("| old |")).written).toBe(8);
@@ -42,7 +42,7 @@ test("settings that a table higher on the page describes are named, and not desc
 	expect(page.match(/^\| `buffer` \|/gm)).toHaveLength(1);
 	expect(page).toMatch(/^`audience` also has .*`buffer`.*, which work as in `player`\.$/m);
 	// The two services give `endless` different meanings.
-	expect(new Set(page.match(/^In free play .*/gm)).size).toBe(2);
+	expect(new Set(page.match(/^In free play, .*/gm)).size).toBe(2);
 	expect(regenerate(marker("audience"), pages)).toMatch(/^\| `buffer` \|/m);
 });
 
