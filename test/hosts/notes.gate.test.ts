@@ -39,8 +39,8 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 		text: "the first ping",
 	});
 	expect(note).toMatchObject({ branch: 0, eventIndex: 2, text: "the first ping" });
-	await step(eventCount);
 	expect(await noteTexts("noted")).toEqual(["the first ping"]);
+	await step(eventCount);
 	const { run: fork } = await client.call("runs.fork", {
 		runId: run.id,
 		atUs: 0,
@@ -109,4 +109,21 @@ test("notes can be changed and deleted during and after a run", async () => {
 	const session = openSession(lab.service.library.pathOf("changed"), { depth: "full" });
 	expect(session.damage).toBeNull();
 	session.close();
+});
+
+test("the list of a live run's notes has every note that was added before", async () => {
+	const { run } = await client.call("runs.start", startRequest("ping", { session: "listed", startPaused: true }));
+	await client.call("runs.stepMessage", { runId: run.id });
+	const texts: string[] = [];
+	for (let number = 1; number <= 20; number++) {
+		const { note } = await client.call("notes.add", {
+			session: "listed",
+			branch: 0,
+			eventIndex: -1,
+			text: `${number}`,
+		});
+		texts.push(note.text);
+		expect(await noteTexts("listed")).toEqual(texts);
+	}
+	await client.call("runs.stop", { runId: run.id });
 });

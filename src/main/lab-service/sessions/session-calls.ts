@@ -128,7 +128,10 @@ export function sessionCalls({
 		"sessions.writeLayout": ({ session, text }) => emptyReply(library.writeViewFile("layout", session, text)),
 		"sessions.readPosition": async (request) => ({ position: await loadPosition({ library, runs }, request) }),
 		"sessions.writePosition": ({ runId, atUs }) => ({ isSaved: savePosition(library, runs.get(runId), atUs) }),
-		"notes.list": ({ session }) => fileReader.query("notes", { path: library.requirePath(session) }),
+		"notes.list": async ({ session }) => {
+			await runs.flush(session);
+			return fileReader.query("notes", { path: library.requirePath(session) });
+		},
 		"notes.add": async ({ session, ...request }) => {
 			const note = { ...request, wallMs: Date.now() };
 			if (runs.changeNote(session, note)) return { note: { id: --provisionalNoteId, ...note } };

@@ -2,6 +2,7 @@
 import type { LabClient } from "../../../../../contract/client.ts";
 import { noteCharsMax } from "../../../../../contract/session-calls.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
+import { SerialQueue } from "../../../../../shared/serial-queue.ts";
 import { type NumberedNote, numberNotes } from "../../../../../shared/session/note-pins.ts";
 import type { NotePin } from "../../../../../shared/session/session.ts";
 import type { NoteView } from "../../../../state/contract-types.ts";
@@ -39,6 +40,7 @@ function shownPin(state: RunState): NotePin {
 
 export class RunNotes {
 	readonly #dependencies: RunNotesDependencies;
+	readonly #changes = new SerialQueue();
 	/** The latest selection, and the time that was displayed when it was made. */
 	#selected: { readonly selection: Selection; readonly atUs: number } = { selection: null, atUs: 0 };
 
@@ -61,8 +63,13 @@ export class RunNotes {
 
 	async refresh(): Promise<void> {
 		const { client, store, attempt } = this.#dependencies;
+		const { settled } = this.#changes;
+		await settled;
 		const reply = await attempt(client.call("notes.list", { session: store.get().run.session }).catch(ignoreDamage));
-		if (reply !== undefined) this.#publish(reply.notes, reply.branches);
+		if (reply === undefined) return;
+		// A list that was read during a change may or may not contain it.
+		if (this.#changes.settled === settled) this.#publish(reply.notes, reply.branches);
+		else await this.refresh();
 	}
 
 	/** @param place by default in the displayed branch */
@@ -70,11 +77,13 @@ export class RunNotes {
 		if (!this.#checkLength(text)) return false;
 		const { client, store, attempt } = this.#dependencies;
 		const { session, branch } = store.get().run;
-		const added = await attempt(client.call("notes.add", { session, branch, ...place, text }));
-		if (added === undefined) return false;
-		await this.#leaveTimeOf(place.pin);
-		this.#publish([...store.get().notes, added.note]);
-		return true;
+		return this.#changes.addOrStart(async () => {
+			const added = await attempt(client.call("notes.add", { session, branch, ...place, text }));
+			if (added === undefined) return false;
+			await this.#leaveTimeOf(place.pin);
+			this.#publish([...store.get().notes, added.note]);
+			return true;
+		});
 	}
 
 	async edit(note: NoteView, newText: string): Promise<boolean> {
@@ -105,17 +114,19 @@ export class RunNotes {
 		return false;
 	}
 
-	async #change(
+	#change(
 		{ id, ...note }: NoteView,
 		change: { readonly newText: string | null; readonly newPin?: NotePin },
 		replacements: readonly NoteView[],
 	): Promise<boolean> {
 		const { client, store, attempt } = this.#dependencies;
-		const reply = await attempt(client.call("notes.change", { session: store.get().run.session, note, ...change }));
-		if (reply === undefined) return false;
-		await this.#leaveTimeOf(change.newPin);
-		this.#publish(store.get().notes.flatMap((other) => (other.id === id ? replacements : [other])));
-		return true;
+		return this.#changes.addOrStart(async () => {
+			const reply = await attempt(client.call("notes.change", { session: store.get().run.session, note, ...change }));
+			if (reply === undefined) return false;
+			await this.#leaveTimeOf(change.newPin);
+			this.#publish(store.get().notes.flatMap((other) => (other.id === id ? replacements : [other])));
+			return true;
+		});
 	}
 
 	/** A pin shows all commands of its time. A paused run moves on by 1 µs, so that later ones do not change its picture. */
