@@ -1,15 +1,17 @@
 /** The tar.gz that `npm run package` builds: unpacked outside the checkout, and started by an ordinary user. */
-import { chmodSync, globSync, readFileSync, statSync } from "node:fs";
+import { chmodSync, copyFileSync, globSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { required } from "../../src/shared/errors.ts";
 import { rootDirectory } from "../architecture/files.ts";
+import { TerminalDriver } from "../browser/e2e/terminal-driver.ts";
 import { WindowDriver } from "../browser/e2e/window-driver.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { ElectronProcess } from "../support/desktop/electron-process.ts";
 import { type AsarFile, buildTarball, listAsar, unpack } from "../support/desktop/linux-package.ts";
 import { record } from "../support/hosts/command-line.ts";
+import { poolOutput, poolProgramPath } from "../support/programs/pool-run.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
@@ -111,6 +113,20 @@ test("for an ordinary user, the page runs in Chromium's sandbox, opens a session
 	expect(driver.pageErrors).toEqual([]);
 	await computer.pressKeys("ctrl+q");
 	expect(await app.ended).toBe(0);
+});
+
+test("the one computer runs a Python pool", async () => {
+	const computer = await Computer.forTest();
+	copyFileSync(poolProgramPath, computer.file("main.py"));
+	const driver = new WindowDriver(await firstPage(computer.spawnPackaged(executable, {})));
+	const terminal = new TerminalDriver(driver);
+	await driver.button("Use one computer").click();
+	await terminal.prompt.waitFor();
+	await terminal.drop(computer.file("main.py"));
+	await terminal.waitForLines("save main.py");
+	await terminal.enter("python main.py");
+	await terminal.answer(poolOutput.trim()).waitFor();
+	expect(driver.pageErrors).toEqual([]);
 });
 
 test("the page learns the system's language, which selects a lesson's translation", async () => {

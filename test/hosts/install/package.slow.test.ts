@@ -12,6 +12,7 @@ import { bundledPackages } from "../../architecture/import-rules.ts";
 import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
 import { sample } from "../../support/depth.ts";
 import { buildGoProgram, goSkipReason } from "../../support/programs/go.ts";
+import { poolArguments, poolOutput, poolProgramPath, readPoolOutput } from "../../support/programs/pool-run.ts";
 import { runAsUser, serveAsUser, userEnvironment } from "./user-environment.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-package-"));
@@ -91,6 +92,11 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 	await expect(fetch(server.address)).rejects.toThrow();
 });
 
+test("installed from the tarball, the package runs a Python pool", () => {
+	quorate(installation, ...poolArguments(poolProgramPath, installation));
+	expect(readPoolOutput(installation)).toBe(poolOutput);
+});
+
 test.skipIf(goSkipReason !== null)(
 	"the installed package finds, shrinks and saves a Go program's failure, and verifies it without the program",
 	() => {
@@ -168,7 +174,7 @@ function environmentWith(npm: string): NodeJS.ProcessEnv {
 }
 
 test.each(sample(["installed", "npm@10", "npm@11", "npm@12"], ["installed"]))(
-	"installed from git as the manual says, the package builds to the same files as the tarball, and runs (%s)",
+	"installed from git as the manual says, the package builds to the same files as the tarball, and runs a Python pool (%s)",
 	// npm installs all build tools and builds, which takes minutes beside other tests.
 	{ timeout: 900_000 },
 	(npm) => {
@@ -178,6 +184,12 @@ test.each(sample(["installed", "npm@10", "npm@11", "npm@12"], ["installed"]))(
 		const isDifferent = (path: string): boolean =>
 			!readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
 		expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
-		expect(runAsUser(folder, "npx", ["--no", "quorate", "run", "ping", "--save", "a.quorate"], env)).toMatch(/digest/);
+		runAsUser(
+			folder,
+			"npx",
+			["--no", "quorate", ...poolArguments(poolProgramPath, folder), "--save", "a.quorate"],
+			env,
+		);
+		expect(readPoolOutput(folder)).toBe(poolOutput);
 	},
 );
