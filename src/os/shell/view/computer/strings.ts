@@ -81,11 +81,12 @@ export const computerStrings = {
 		main: (file: string) => [file, file.replace(/(?<=.)\.py$/, ""), "main"] as const,
 		from: (task: string, machine: string) => [`${task} from ${machine}`, `from ${machine}`],
 		resumed: (percent: number) => [`resumed at ${percent}%`, "resumed"],
-		restarted: ["started again"],
+		/** With its subject, because it stands beside a machine, which has not restarted. */
+		restarted: ["task restarted"],
 		backup: ["backup task", "backup"],
 		/** The same notes with their subject. */
 		named: (program: string, notes: readonly string[], hasResumed: boolean) => [
-			...notes.map((note) => `${program} ${note}`),
+			...(hasResumed ? notes : ["started again"]).map((note) => `${program} ${note}`),
 			...[program, "task"].map((subject) => `${subject} ${hasResumed ? "resumed" : "restarted"}`),
 		],
 		handovers: {
