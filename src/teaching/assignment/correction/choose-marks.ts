@@ -24,6 +24,15 @@ function editionOfInput(log: ActionLog, question: string): number {
 	return inputs.findLast((action) => action.block === question && !isEmptyInput(action))?.stamp?.edition ?? 1;
 }
 
+/** The positions of another computer's editions that lead to this one or follow it, oldest first. */
+function listParallelLine(editions: readonly NumberedCase[], editionId: string): readonly number[] {
+	const parallel = editions.flatMap((each, position) => (each.kind === "parallel" ? { ...each, position } : []));
+	const following = parallel.filter(({ editionIds }) => editionIds.includes(editionId));
+	const earlierIds = following.flatMap(({ editionIds }) => editionIds.slice(0, editionIds.indexOf(editionId)));
+	const leading = parallel.filter(({ editionIds }) => earlierIds.includes(editionIds.at(-1) ?? ""));
+	return [...leading, ...following].toSorted((a, b) => a.edition - b.edition).map(({ position }) => position);
+}
+
 class MarkChooser {
 	readonly #marker: EditionMarker;
 	readonly #assumed: AnswerDecision | undefined;
@@ -56,12 +65,9 @@ class MarkChooser {
 		const edition = editionOfInput(log, question);
 		const versions = this.#versionsOf(question);
 		if (parallel === null || edition <= parallel.sharedEdition) return versions.positionOfEdition(edition);
-		const position = versions.positions.findLast((each) => {
-			const version = required(editions[each], "an edition");
-			return (
-				version.kind === "parallel" && version.editionIds.includes(parallel.editionId) && version.edition >= edition
-			);
-		});
+		const position = listParallelLine(editions, parallel.editionId).find(
+			(each) => versions.positions.includes(each) && required(editions[each], "an edition").edition >= edition,
+		);
 		if (position !== undefined && versions.decisionAt(position) === "newQuestion") return position;
 		return versions.positionOfEdition(parallel.sharedEdition);
 	}
