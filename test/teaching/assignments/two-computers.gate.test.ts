@@ -118,10 +118,14 @@ class Computer extends Marker {
 		return { text: this.save(), facts: this.settledFacts() };
 	}
 
+	edit(id: Id, changes: Partial<Written>, decision: AnswerDecision | null): Promise<void> {
+		const { lesson } = this;
+		return this.rewrite(writeLesson({ ...lesson, [id]: { ...lesson[id], ...changes } }), id, decision);
+	}
+
 	/** As in the window: every reworded option is confirmed. */
-	async edit(id: Id, changes: Partial<Written>, decision: AnswerDecision | null): Promise<void> {
-		const { key, lesson } = this;
-		const text = writeLesson({ ...lesson, [id]: { ...lesson[id], ...changes } });
+	async rewrite(text: string, id: Id, decision: AnswerDecision | null): Promise<void> {
+		const { key } = this;
 		const decided = { [decision === "newQuestion" ? "replaced" : "confirmed"]: decision === null ? [] : [nameOf(id)] };
 		const choices = { keepsReworded: true, confirmed: [], ...decided };
 		const { rewordings } = plan(key, text, choices).review;
@@ -344,6 +348,49 @@ test("a corrected order reaches a hand-in from before the question was asked aga
 	computer.correct("rank", { decision: "newQuestion" });
 	expect(await computer.totals()).toEqual([0]);
 });
+
+test("an answer keeps its question when it stays in later editions that the other computer made", async () => {
+	const key = await makeTestAssignment({ seeds: 1, lesson: firstLesson });
+	const [first, second] = [new Computer(key, new KnownFacts()), new Computer(key, new KnownFacts())];
+	for (const typos of [1, 2, 3]) await first.edit("pick", { typos }, null);
+	await second.edit("count", { typos: 1 }, null);
+	const pupil = new Pupil("Ada", second.key);
+	pupil.answer("pick", [optionsOf(written(2))[0]!]);
+	await second.edit("pick", { premise: 4, answer: 1, typos: 1 }, "wrongKey");
+	pupil.open(second.key);
+	second.correct("pick", { decision: "newQuestion" });
+	await first.edit("count", { premise: 5, answer: 1, typos: 2 }, "newQuestion");
+	const handIn = readFileSync(pupil.handIn(mkdtempSync(folder.file("in-"))));
+	await first.merge(second.save(), "mine");
+	for (const computer of [second, first]) {
+		computer.receive({ "Ada.quorate": handIn });
+		expect(await computer.totals()).toEqual([2]);
+	}
+});
+
+const optionEndings = [
+	{ how: "alike", onFirst: ["!", "!"], onSecond: [" or 1", " or 1"] },
+	{ how: "crosswise", onFirst: [" by votes", " of the servers"], onSecond: [" of the servers", " by votes"] },
+];
+
+test.each(optionEndings.flatMap((each) => sides.map((side) => ({ ...each, side }))))(
+	"answers follow the options that both computers have reworded $how, if $side wins",
+	async ({ onFirst, onSecond, side }) => {
+		const key = await makeTestAssignment({ seeds: 1, lesson: firstLesson });
+		const [first, second] = [new Computer(key, new KnownFacts()), new Computer(key, new KnownFacts())];
+		const pupil = new Pupil("Ada", key);
+		pupil.answer("pick", [optionsOf(written(2))[0]!]);
+		first.receive({ "Ada.quorate": readFileSync(pupil.handIn(mkdtempSync(folder.file("in-")))) });
+		const reword = ([leader, quorum]: readonly string[]): string =>
+			firstLesson.replace("] the leader 0", `$&${leader}`).replace("] the quorum 0", `$&${quorum}`);
+		await first.rewrite(reword(onFirst), "pick", null);
+		// With more editions, this side continues.
+		await first.rewrite(reword(onFirst).replace("Which count", "What count"), "count", null);
+		await second.rewrite(reword(onSecond), "pick", null);
+		await first.merge(second.save(), side);
+		expect(await first.totals()).toEqual([2]);
+	},
+);
 
 async function playTerm(seed: number, mix: Mix, stepCount: number): Promise<void> {
 	const facts = new KnownFacts();

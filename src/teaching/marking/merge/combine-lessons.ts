@@ -1,5 +1,5 @@
 /** Combines the edits that two computers have made to an assignment's lessons, in one further edition. Pure. */
-import { required } from "../../../shared/errors.ts";
+import { QuorateError, required } from "../../../shared/errors.ts";
 import { type AssignmentKey, editionOf, type KeyPart } from "../../assignment/assignment.ts";
 import { type CorrectionChoices, type CorrectionReview, noChoices } from "../../assignment/correction/correction.ts";
 import { withPart } from "../../assignment/correction/decide-version.ts";
@@ -8,6 +8,7 @@ import { joinEditions, type KeyPair } from "../../assignment/correction/parallel
 import { editionIdIn } from "../../assignment/edition-id.ts";
 import { findQuestion } from "../../assignment/questions.ts";
 import { otherSide, type Side, sides } from "../../assignment/replaced-values.ts";
+import { ownValue } from "../../lesson/editions/history.ts";
 import { contentIdOf, digestTexts } from "../../lesson/editions/layout.ts";
 import { findOptions } from "../../lesson/editions/resolve-work.ts";
 import type { KeysToMerge } from "./compare-keys.ts";
@@ -81,16 +82,33 @@ function listAddedQuestions({ master, other }: KeyPair): readonly NamedQuestion[
 	);
 }
 
-/** Whether a teacher has confirmed in one of the keys that the two texts are the same option. */
-function isConfirmed(
-	{ master, other }: KeyPair,
-	{ lesson, question, before, after }: CorrectionReview["rewordings"][number],
-): boolean {
+type Rewording = CorrectionReview["rewordings"][number];
+
+/** The digests of all texts that a teacher has confirmed, in either key, as the same option as this one. */
+function listWordings({ master, other }: KeyPair, { lesson, question }: Rewording, text: string): ReadonlySet<string> {
 	const lessons = [master, other].flatMap(({ assignment }) => assignment.parts.flatMap(({ cases }) => cases));
-	return lessons.some(({ lesson: asked }) => {
-		const [from = -1, to = -1] = findOptions(asked, question, digestTexts([before, after]));
-		return asked.id === lesson && from >= 0 && from === to;
+	const wordings = lessons.flatMap(({ lesson: asked }) => {
+		const digests = [...digestTexts([text]), ...Object.keys(ownValue(asked.history?.formerOptions, question) ?? {})];
+		const positions = findOptions(asked, question, digests);
+		const [own = -1] = positions;
+		return asked.id === lesson && own >= 0 ? digests.filter((_, index) => positions[index] === own) : [];
 	});
+	return new Set(wordings);
+}
+
+/**
+ * The ids of the rewordings whose two texts are the same option. Each side may have reworded it in its own way.
+ * @throws QuorateError if an option is paired with the rewording of another, so that its answers could not follow it
+ */
+function confirmOptions(keys: KeyPair, rewordings: readonly Rewording[]): readonly string[] {
+	const leadsTo = (from: Rewording, to: Rewording): boolean =>
+		from.lesson === to.lesson &&
+		from.question === to.question &&
+		!listWordings(keys, from, from.before).isDisjointFrom(listWordings(keys, to, to.after));
+	const confirmed = rewordings.filter((each) => leadsTo(each, each));
+	if (rewordings.some((from) => !confirmed.includes(from) && rewordings.some((to) => leadsTo(from, to))))
+		throw new QuorateError("usage", "The reworded options cannot be matched");
+	return confirmed.map(({ id }) => id);
 }
 
 interface Combination extends KeyPair {
@@ -136,7 +154,7 @@ export async function combineLessons(combination: Combination): Promise<Assignme
 		confirmed: names,
 	};
 	const { rewordings } = plan(joined, { sources, choices }).review;
-	const options = rewordings.filter((rewording) => isConfirmed(combination, rewording)).map(({ id }) => id);
+	const options = confirmOptions(combination, rewordings);
 	let key = await plan(joined, {
 		sources,
 		choices: { ...choices, confirmed: [...choices.confirmed, ...options] },
