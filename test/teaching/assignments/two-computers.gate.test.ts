@@ -368,6 +368,24 @@ test("an answer keeps its question when it stays in later editions that the othe
 	}
 });
 
+test("an answer to a question that the other computer asked again keeps that question when a new one follows", async () => {
+	const key = await makeTestAssignment({ seeds: 1, lesson: firstLesson });
+	const [first, second] = [new Computer(key, new KnownFacts()), new Computer(key, new KnownFacts())];
+	await first.edit("count", { premise: 4, answer: 1, typos: 1 }, "newQuestion");
+	await second.edit("pick", { answer: 1 }, "newQuestion");
+	second.correct("pick", { decision: "wrongKey" });
+	const pupil = new Pupil("Ada", second.key);
+	pupil.answer("pick", [optionsOf(written(2))[1]!]);
+	await second.edit("pick", { premise: 5, answer: 2, typos: 1 }, "wrongKey");
+	second.correct("pick", { decision: "newQuestion" });
+	const handIn = readFileSync(pupil.handIn(mkdtempSync(folder.file("in-"))));
+	await first.merge(second.save(), "mine");
+	for (const computer of [second, first]) {
+		computer.receive({ "Ada.quorate": handIn });
+		expect(await computer.totals()).toEqual([2]);
+	}
+});
+
 const optionEndings = [
 	{ how: "alike", onFirst: ["!", "!"], onSecond: [" or 1", " or 1"] },
 	{ how: "crosswise", onFirst: [" by votes", " of the servers"], onSecond: [" of the servers", " by votes"] },

@@ -59,27 +59,34 @@ class MarkChooser {
 		return marks;
 	}
 
-	/** The version that the student saw, if the teacher has called a later one a new question. */
-	#positionAsAsked(question: string): number {
+	/**
+	 * The versions that may mark the answer, best first. The first is the one that the student saw, if the teacher has
+	 * called a later one a new question. An answer that does not count there is marked in the next older one in which it does.
+	 */
+	#listCandidates(question: string): readonly number[] {
 		const { editions, log, parallel } = this.#marker;
 		const edition = editionOfInput(log, question);
 		const versions = this.#versionsOf(question);
-		if (parallel === null || edition <= parallel.sharedEdition) return versions.positionOfEdition(edition);
-		const position = listParallelLine(editions, parallel.editionId).find(
-			(each) => versions.positions.includes(each) && required(editions[each], "an edition").edition >= edition,
+		const { positions } = versions;
+		const startingAt = (first: number): readonly number[] => [
+			...positions.filter((each) => each >= first),
+			...positions.filter((each) => each < first),
+		];
+		if (parallel === null || edition <= parallel.sharedEdition) return startingAt(versions.positionOfEdition(edition));
+		const seen = listParallelLine(editions, parallel.editionId).find(
+			(each) => positions.includes(each) && required(editions[each], "an edition").edition >= edition,
 		);
-		if (position !== undefined && versions.decisionAt(position) === "newQuestion") return position;
-		return versions.positionOfEdition(parallel.sharedEdition);
+		if (seen !== undefined && versions.decisionAt(seen) === "newQuestion") return startingAt(seen);
+		const candidates = startingAt(versions.positionOfEdition(parallel.sharedEdition));
+		// The answer may also count in a later edition of the other computer, which asks a new question.
+		const firstParallel = candidates.findIndex((each) => versions.isParallel(each));
+		return seen === undefined ? candidates : candidates.toSpliced(firstParallel, 0, seen);
 	}
 
-	/** An answer that does not count for its version of the question is marked in the next older one in which it does. */
 	choose(present: QuestionMark): QuestionMark {
 		const { question } = present;
 		const versions = this.#versionsOf(question);
-		const asAsked = this.#positionAsAsked(question);
-		const { positions } = versions;
-		const candidates = [...positions.filter((each) => each >= asAsked), ...positions.filter((each) => each < asAsked)];
-		for (const position of candidates) {
+		for (const position of this.#listCandidates(question)) {
 			const mark = this.marksAt(position).find((each) => each.question === question);
 			if (mark === undefined || mark.state === "none") continue;
 			const askedIn = required(this.#marker.editions[position], "an edition").edition;
