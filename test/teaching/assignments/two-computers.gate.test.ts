@@ -386,6 +386,20 @@ test("an answer to a question that the other computer asked again keeps that que
 	}
 });
 
+test("an answer that one teacher has taken back loses, also in an edition that both have made", async () => {
+	const key = await makeTestAssignment({ seeds: 1, lesson: firstLesson });
+	const [first, second] = [new Computer(key, new KnownFacts()), new Computer(key, new KnownFacts())];
+	const pupil = new Pupil("Ada", key);
+	pupil.answer("pick", [optionsOf(written(2))[0]!]);
+	first.receive({ "Ada.quorate": readFileSync(pupil.handIn(mkdtempSync(folder.file("in-")))) });
+	await first.edit("pick", { answer: 1 }, "wrongKey");
+	await first.edit("pick", { answer: 0, typos: 1 }, "wrongKey");
+	await second.edit("pick", { typos: 1 }, null);
+	second.correctAnswer("pick", 1);
+	expect(listConflicts(await first.merge(second.save()))).toEqual([]);
+	expect(await first.totals()).toEqual([2]);
+});
+
 const optionEndings = [
 	{ how: "alike", onFirst: ["!", "!"], onSecond: [" or 1", " or 1"] },
 	{ how: "crosswise", onFirst: [" by votes", " of the servers"], onSecond: [" of the servers", " by votes"] },

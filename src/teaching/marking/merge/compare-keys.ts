@@ -44,8 +44,8 @@ function listSupersededAnswers(key: AssignmentKey, current: KeyValue): readonly 
 }
 
 /**
- * Both sides can make the same edition, while only one corrects its answer. Neither has then replaced the other's value
- * for that edition, so the previous edition decides, if both sides mark the two with one answer.
+ * Both sides can make the same edition independently, and its value then lacks the corrections from before. So the
+ * previous edition decides, if both sides mark the two with one answer.
  * @param earlier the values so far, in the order of `readKeyValues`
  */
 function findInheritedSide(current: KeyValue, earlier: readonly ComparedValue[]): Side | null {
@@ -96,10 +96,11 @@ export class KeyComparison {
 	/** @param inherited the later side of the previous edition's answer, if this is the same answer */
 	#findLater(subject: string, values: Sides<KeyValue>, inherited: Side | null): Side | null {
 		if (values.mine.value === values.theirs.value) return "mine";
+		if (inherited !== null) return inherited;
 		const track = (side: Side): TrackedValue => ({ value: values[side].value, replaced: this.#replaced[side] });
 		const later = findLaterSide(subject, { mine: track("mine"), theirs: track("theirs") });
 		if (later === "opposed") return null;
-		return later === "concurrent" ? (this.#inferLaterSide(subject, values) ?? inherited) : later;
+		return later === "concurrent" ? this.#inferLaterSide(subject, values) : later;
 	}
 
 	/** The subjects that both keys have. */
