@@ -85,15 +85,14 @@ function listAddedQuestions({ master, other }: KeyPair): readonly NamedQuestion[
 type Rewording = CorrectionReview["rewordings"][number];
 
 /** The digests of all texts that a teacher has confirmed, in either key, as the same option as this one. */
-function listWordings({ master, other }: KeyPair, { lesson, question }: Rewording, text: string): ReadonlySet<string> {
+function listWordings({ master, other }: KeyPair, { lesson, question }: Rewording, text: string): readonly string[] {
 	const lessons = [master, other].flatMap(({ assignment }) => assignment.parts.flatMap(({ cases }) => cases));
-	const wordings = lessons.flatMap(({ lesson: asked }) => {
+	return lessons.flatMap(({ lesson: asked }) => {
 		const digests = [...digestTexts([text]), ...Object.keys(ownValue(asked.history?.formerOptions, question) ?? {})];
 		const positions = findOptions(asked, question, digests);
 		const [own = -1] = positions;
 		return asked.id === lesson && own >= 0 ? digests.filter((_, index) => positions[index] === own) : [];
 	});
-	return new Set(wordings);
 }
 
 /**
@@ -101,10 +100,11 @@ function listWordings({ master, other }: KeyPair, { lesson, question }: Rewordin
  * @throws QuorateError if an option is paired with the rewording of another, so that its answers could not follow it
  */
 function confirmOptions(keys: KeyPair, rewordings: readonly Rewording[]): readonly string[] {
-	const leadsTo = (from: Rewording, to: Rewording): boolean =>
-		from.lesson === to.lesson &&
-		from.question === to.question &&
-		!listWordings(keys, from, from.before).isDisjointFrom(listWordings(keys, to, to.after));
+	const leadsTo = (from: Rewording, to: Rewording): boolean => {
+		if (from.lesson !== to.lesson || from.question !== to.question) return false;
+		const wordings = listWordings(keys, from, from.before);
+		return listWordings(keys, to, to.after).some((digest) => wordings.includes(digest));
+	};
 	const confirmed = rewordings.filter((each) => leadsTo(each, each));
 	if (rewordings.some((from) => !confirmed.includes(from) && rewordings.some((to) => leadsTo(from, to))))
 		throw new QuorateError("usage", "The reworded options cannot be matched");
