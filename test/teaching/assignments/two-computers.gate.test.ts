@@ -461,7 +461,10 @@ test.each(firstSeeds(5, 100))("seed %i: repeated corrections of one order reach 
 	playTerm(seed, { computers: [0], ids: ["rank"], actions: corrections }, 10),
 );
 
-test.each(firstSeeds(2, 200))("seed %i: repeated corrections of one question reach both computers' editions", (seed) =>
+/** In 14, a student answers twice in the other computer's editions. */
+const questionSeeds = [...new Set([...firstSeeds(2, 200), 14])];
+
+test.each(questionSeeds)("seed %i: repeated corrections of one question reach both computers' editions", (seed) =>
 	playTerm(
 		seed,
 		{

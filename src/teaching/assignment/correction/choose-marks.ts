@@ -78,9 +78,10 @@ class MarkChooser {
 		);
 		if (seen !== undefined && versions.decisionAt(seen) === "newQuestion") return startingAt(seen);
 		const candidates = startingAt(versions.positionOfEdition(parallel.sharedEdition));
-		// The answer may also count in a later edition of the other computer, which asks a new question.
-		const firstParallel = candidates.findIndex((each) => versions.isParallel(each));
-		return seen === undefined ? candidates : candidates.toSpliced(firstParallel, 0, seen);
+		if (seen === undefined) return candidates;
+		// Any other version could count an older answer, or be a new question of the other computer.
+		const ownBefore = candidates.slice(0, candidates.findIndex((each) => versions.isParallel(each)));
+		return [...ownBefore.filter((each) => !versions.isReplaced(seen, each)), seen, ...candidates];
 	}
 
 	choose(present: QuestionMark): QuestionMark {

@@ -81,9 +81,9 @@ export class QuestionVersions {
 		}
 	}
 
-	/** Whether the students' file asks the question again after this edition. */
-	#isReplaced(position: number, successor: number): boolean {
-		return this.#layoutAt(position)?.asked !== this.#layoutAt(successor)?.asked;
+	/** Whether a student who answered in the first edition is asked again in the other. */
+	isReplaced(position: number, other: number): boolean {
+		return this.#layoutAt(position)?.asked !== this.#layoutAt(other)?.asked;
 	}
 
 	/** Whether the teacher can say that the key was wrong, which needs an answer of the same kind to follow. */
@@ -101,7 +101,7 @@ export class QuestionVersions {
 		const successor = this.successorOf(position);
 		if (successor === undefined) return "newQuestion";
 		const recorded = ownValue(version.decisions, this.#id);
-		if (recorded === undefined && (version.kind === "parallel" || !this.#isReplaced(position, successor))) return null;
+		if (recorded === undefined && (version.kind === "parallel" || !this.isReplaced(position, successor))) return null;
 		if (!this.canFollow(position)) return "newQuestion";
 		return recorded === undefined || recorded === "undecided" ? (this.#assumed ?? "undecided") : recorded;
 	}
@@ -113,7 +113,7 @@ export class QuestionVersions {
 		if (version.kind === "present" || decision === "newQuestion") return true;
 		if (version.kind === "parallel" || decision === "wrongKey") return false;
 		const followsPresent = version.choicesFollow === "present" && this.questionAt(position).kind === "choice";
-		return this.#isReplaced(position, followsPresent ? 0 : required(this.successorOf(position), "a successor"));
+		return this.isReplaced(position, followsPresent ? 0 : required(this.successorOf(position), "a successor"));
 	}
 
 	/** For each option of one version, its position in another, by the rewordings that the other has confirmed; or -1. */
@@ -176,7 +176,7 @@ export class QuestionVersions {
 			isRight: option.isRight && alike[index] !== -1,
 		}));
 		// Nobody was asked about the rewordings of a question that was replaced at first.
-		const guessed = this.#isReplaced(position, successor) ? alike : confirmed;
+		const guessed = this.isReplaced(position, successor) ? alike : confirmed;
 		const positions = confirmed.map((found, index) => (found >= 0 ? found : (guessed[index] ?? -1)));
 		return withAnswerOf({ ...question, options }, source, positions);
 	}
