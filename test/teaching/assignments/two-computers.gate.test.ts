@@ -461,8 +461,8 @@ test.each(firstSeeds(5, 100))("seed %i: repeated corrections of one order reach 
 	playTerm(seed, { computers: [0], ids: ["rank"], actions: corrections }, 10),
 );
 
-/** In 14, a student answers twice in the other computer's editions. */
-const questionSeeds = [...new Set([...firstSeeds(2, 200), 14])];
+/** In 14, a student answers twice in the other computer's editions. In 106, a choice must reach an edition of both. */
+const questionSeeds = [...new Set([...firstSeeds(2, 200), 14, 106])];
 
 test.each(questionSeeds)("seed %i: repeated corrections of one question reach both computers' editions", (seed) =>
 	playTerm(

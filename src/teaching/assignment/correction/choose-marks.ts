@@ -80,7 +80,10 @@ class MarkChooser {
 		const candidates = startingAt(versions.positionOfEdition(parallel.sharedEdition));
 		if (seen === undefined) return candidates;
 		// Any other version could count an older answer, or be a new question of the other computer.
-		const ownBefore = candidates.slice(0, candidates.findIndex((each) => versions.isParallel(each)));
+		const ownBefore = candidates.slice(
+			0,
+			candidates.findIndex((each) => versions.isParallel(each)),
+		);
 		return [...ownBefore.filter((each) => !versions.isReplaced(seen, each)), seen, ...candidates];
 	}
 

@@ -48,16 +48,16 @@ function listSupersededAnswers(key: AssignmentKey, current: KeyValue): readonly 
  * previous edition decides, if both sides mark the two with one answer.
  * @param earlier the values so far, in the order of `readKeyValues`
  */
-function findInheritedSide(current: KeyValue, earlier: readonly ComparedValue[]): Side | null {
+function findDecidingAnswer(current: KeyValue, earlier: readonly ComparedValue[]): ComparedValue | undefined {
 	const [answer, version] = [earlier.at(-2), earlier.at(-1)];
-	if (current.kind !== "answer" || answer === undefined || version === undefined) return null;
+	if (current.kind !== "answer" || answer === undefined || version === undefined) return undefined;
 	const leadsHere = (value: KeyValue): boolean =>
 		value.kind === "version" &&
 		value.decision === "wrongKey" &&
 		value.question.name === current.question.name &&
 		value.edition === current.edition - 1;
-	if (!sides.every((side) => leadsHere(version[side]))) return null;
-	return answer.mine.value === answer.theirs.value ? null : answer.later;
+	if (!sides.every((side) => leadsHere(version[side]))) return undefined;
+	return answer.mine.value === answer.theirs.value ? undefined : answer;
 }
 
 export class KeyComparison {
@@ -93,10 +93,10 @@ export class KeyComparison {
 		return wasEverReplaced(subject, { value, replaced: this.#replaced[side] }) ? null : side;
 	}
 
-	/** @param inherited the later side of the previous edition's answer, if this is the same answer */
-	#findLater(subject: string, values: Sides<KeyValue>, inherited: Side | null): Side | null {
+	/** @param deciding the previous edition's answer, if this is the same answer */
+	#findLater(subject: string, values: Sides<KeyValue>, deciding: ComparedValue | undefined): Side | null {
 		if (values.mine.value === values.theirs.value) return "mine";
-		if (inherited !== null) return inherited;
+		if (deciding !== undefined) return deciding.later;
 		const track = (side: Side): TrackedValue => ({ value: values[side].value, replaced: this.#replaced[side] });
 		const later = findLaterSide(subject, { mine: track("mine"), theirs: track("theirs") });
 		if (later === "opposed") return null;
@@ -109,8 +109,8 @@ export class KeyComparison {
 		for (const [subject, mine] of readKeyValues(this.#keys.mine)) {
 			const theirs = readKeyValues(this.#keys.theirs).get(subject);
 			if (theirs === undefined) continue;
-			const inherited = findInheritedSide(mine, compared);
-			compared.push({ subject, mine, theirs, later: this.#findLater(subject, { mine, theirs }, inherited) });
+			const deciding = findDecidingAnswer(mine, compared);
+			compared.push({ subject, mine, theirs, later: this.#findLater(subject, { mine, theirs }, deciding) });
 		}
 		return compared;
 	}
