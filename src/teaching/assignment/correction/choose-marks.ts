@@ -61,7 +61,7 @@ class MarkChooser {
 
 	/**
 	 * The versions that may mark the answer, best first. The first is the one that the student saw, if the teacher has
-	 * called a later one a new question. An answer that does not count there is marked in the next older one in which it does.
+	 * called a later one a new question. Older ones follow, in case the answer does not count there.
 	 */
 	#listCandidates(question: string): readonly number[] {
 		const { editions, log, parallel } = this.#marker;
