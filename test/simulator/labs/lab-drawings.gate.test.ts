@@ -110,9 +110,9 @@ function expectSameArrangement(layout: TopologyLayout, nodes: readonly number[],
 const namedNodesOf = ({ items }: TopologyLayout): readonly number[] =>
 	items.flatMap(({ kind, vertices }) => (kind === "node" ? vertices : []));
 
-/** The largest ring, a fan that is just too long for one column, and a fan that is drawn as a summary. */
+/** The largest ring, a long fan, and a fan that is drawn as a summary. */
 const sampledLargerLabs = largerLabs.filter(
-	([lab, { servers }]) => lab === "gossip" || (lab === "front-door" && (servers === "18" || servers === "30")),
+	([lab, { servers }]) => lab === "gossip" || (lab === "front-door" && (servers === "19" || servers === "30")),
 );
 
 describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs, sampledLargerLabs)])(
