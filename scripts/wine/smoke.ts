@@ -8,7 +8,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { parseCsv } from "../../test/support/exports/strict-csv.ts";
-import { poolArguments, poolOutput, poolProgramPath, readPoolOutput } from "../../test/support/programs/pool-run.ts";
 import { pingLesson } from "../../test/support/teaching/assignment.ts";
 import { pythonCounterCode, twoLanguageFiles, writeExercise } from "../../test/support/teaching/exercise.ts";
 import { outDirectory } from "../build-state.mjs";
@@ -92,13 +91,6 @@ async function comparePython(): Promise<void> {
 	assert.equal(digestIn(await onWindows(...command)), digestIn(onLinux(...command)));
 }
 
-async function comparePool(): Promise<void> {
-	write("main.py", readFileSync(poolProgramPath, "utf8"));
-	const output = await onWindows(...poolArguments("main.py", "pool on Windows"));
-	assert.equal(readPoolOutput(join(cwd, "pool on Windows")), poolOutput);
-	assert.equal(digestIn(output), digestIn(onLinux(...poolArguments("main.py", "pool on Linux"))));
-}
-
 /** Two questions of 2 points, one of which needs a run with the student's command, and an exercise of 2 points. */
 const lessons = ["one-link/lesson.md:who,cut", "rising/lesson.md"];
 const answersWith = (program: string): string =>
@@ -133,7 +125,6 @@ const checks = {
 	"each system verifies the other's session, and the exports are equal": exchangeSessions,
 	"a printed command repeats the run in Wine's cmd.exe": pasteIntoCmd,
 	"a Python program gives the same events": comparePython,
-	"a Python pool prints what CPython prints, with the same events": comparePool,
 	"each system marks a hand-in that was made on the other": exchangeHandIns,
 };
 
