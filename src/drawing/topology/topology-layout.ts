@@ -106,7 +106,7 @@ export type TopologyLayout = Geometry & {
 const marginPx = 15;
 /** The shape is chosen for a run's drawing in the narrowest and lowest window, and then only scaled. */
 const reference = {
-	canvas: { width: 570, height: 490 },
+	canvas: { width: 570, height: 457 },
 	noteWidthEm: stateWidthEm,
 	hasLoad: true,
 	canWrap: true,

@@ -68,7 +68,8 @@ test.each(topologyStyles)(
 			loadRatio: 0.5,
 			queueLength: 4,
 		} as const;
-		for (const serverCount of [2, 19])
+		// Twenty servers have the narrowest labels. In a ring of beads they would have none.
+		for (const serverCount of [2, 20])
 			expect(paintedTexts({ serverCount, look, radiusMax: radius })).toContain("−1.25 s");
 	},
 );

@@ -37,6 +37,17 @@ test("a folded group shows the range of its clocks", () => {
 	expect(draw("split-brain", [`1s clock ${customer} +2s`]).words).toContain("12:00:02.2–04.2");
 });
 
+test.each(["17", "18", "19", "20", "22"])("the wiring of %s servers shows each one's offset", (servers) => {
+	const plan = labPlan("front-door", { parameters: { servers } });
+	for (const { name } of plan.nodes.filter(({ role }) => role === "web")) {
+		const { scene } = required(snapshotsOf(plan, [`1ms clock ${name} +2s`], [2_000])[0], "a snapshot");
+		for (const size of Object.values(flowCanvases)) {
+			const { texts } = paintScene(layOutRun(plan, size, { showsWiring: true }), scene);
+			expect(texts.map(({ text }) => text).join(), `${name} at ${size.width}`).toContain("+2 s");
+		}
+	}
+});
+
 describe.each([
 	["split-brain", "server-1"],
 	["leader-election", "server-2"],
