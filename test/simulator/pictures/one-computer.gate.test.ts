@@ -200,6 +200,8 @@ test("a program is drawn by its name, with its tasks and each takeover", () => {
 	const steps = pictures.map(({ command }) => `${command?.first[0]}. ${command?.second?.texts[0]}`);
 	expect(steps).toContain("Start nap.py and its 30 tasks. Run them: 23 are running, 7 are waiting");
 	expect(steps.at(-1)).toBe("Start nap.py and its 30 tasks. Run them: 30 are done");
+	const takeovers = pictures.flatMap(({ handovers }) => handovers.filter(({ kind }) => kind === "takeover"));
+	expect(new Set(takeovers.flatMap(({ notes }) => notes))).toEqual(new Set(["task restarted"]));
 });
 
 const mapReduceCommands = mapReduceLines.map((line) => [3, askLine(line)] as const);
