@@ -6,6 +6,7 @@ const isWine = process.env.QUORATE_IS_WINE === "1";
 
 const needs = {
 	junctions: { isMissing: isWine, reason: "Wine has no junctions" },
+	jspi: { isMissing: isWine, reason: "the Node that Wine can run lacks JavaScript Promise Integration" },
 	symlinks: { isMissing: isWindows, reason: "Windows allows symbolic links only with special rights" },
 	fileModes: { isMissing: isWindows, reason: "Windows has no POSIX file modes" },
 	fifos: { isMissing: isWindows, reason: "Windows has no pipes in its file system" },

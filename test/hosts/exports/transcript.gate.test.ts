@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { descendants, parseMarkup, rowsOf, textOf } from "../../simulator/pictures/markup.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
+import { testNeeding } from "../../support/system-needs.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();
@@ -57,7 +58,7 @@ test("the report of the one computer has each line with its answer, as text", as
 	expect(part.at(-1)?.[1]).toBe("no answer yet");
 });
 
-test("a program's lines are those of the terminal, with its input and its exit status", async () => {
+testNeeding("jspi", "a program's lines are those of the terminal, with its input and its exit status", async () => {
 	const lines = [`echo 'print(0, end=chr(13)); print(input()); exit(3)' > a.py`, "python a.py", "Ada"];
 	const commands = lines.map((line) => `3s ask laptop "${line}"`);
 	const rows = transcriptOf(await reportOf(await saveRun("one-computer", ["--free-play", "--until", "9s"], commands)));
@@ -66,7 +67,7 @@ test("a program's lines are those of the terminal, with its input and its exit s
 	]);
 });
 
-test("the report lists each program as it was when it ran, as text", async () => {
+testNeeding("jspi", "the report lists each program as it was when it ran, as text", async () => {
 	const lines = [
 		"echo 'print(0)' > a.py; python a.py",
 		`echo 'x = "</li><script>"' > b.py; echo 'import b' > a.py; echo '' >> a.py; echo 'print(b.x)' >> a.py`,
