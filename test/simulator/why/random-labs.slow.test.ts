@@ -137,13 +137,17 @@ const changeKinds = [...faultKinds, "nodeRestarting", "nodeResumed", "linkHealed
 
 const withScenario = (text: string, lines: readonly string[]): string => `${text}scenario: ${JSON.stringify(lines)}\n`;
 
-/** Deletes the lines of the faults that are not kept. An answer spells times differently than the lab. */
+/**
+ * Deletes the lines of the faults that are not kept. An answer spells times differently than the lab. It leaves out the
+ * faults that came after an outage. Of those, a trigger is deleted too, because it can fire sooner in another run.
+ */
 function remainingLines(lab: Lab, lines: readonly string[], { all, kept }: { all: Faults; kept: Faults }): string[] {
 	const plan = labPlan("random", {}, lab.text);
 	const keyOf = (line: string): string => JSON.stringify(parseScheduled(line, plan));
 	const keysOf = (faults: Faults): string[] => faults.flatMap(({ line, repairs }) => [line, ...repairs].map(keyOf));
 	expect(lines.map(keyOf)).toEqual(expect.arrayContaining(keysOf(all)));
-	const deleted = new Set(keysOf(all)).difference(new Set(keysOf(kept)));
+	const triggers = lines.filter((line) => line.includes(" when ")).map(keyOf);
+	const deleted = new Set([...keysOf(all), ...triggers]).difference(new Set(keysOf(kept)));
 	return lines.filter((line) => !deleted.has(keyOf(line)));
 }
 
@@ -331,4 +335,23 @@ test("a cut of a link that is cut already does not divide an outage", () => {
 	const story = ["440ms when errors of SPAN >= 1 then cut front s1"];
 	const typed = ["1500ms slow s1 500x for 3308ms", "1800ms cut front s1 for 1958ms", "2900ms cut front s1 for 1081ms"];
 	expect(verifyAnswers(lab, { story, typed }, 64)).toContain("alternatives");
+});
+
+test("a trigger that fired after an outage is no part of its causes, which give the outage by themselves", () => {
+	const lab = labOf({ system: systems.raft, count: 3, latencyMs: 10, errorsMax: 2 });
+	const story = [
+		"1000ms slow s1 500x for 3141ms",
+		"1200ms slow s2 500x",
+		"2979.5ms slow s2 1x",
+		"1700ms pause s2",
+		"2748.5ms resume s2",
+		"3700ms slow CHOSEN 500x for 2429ms",
+	];
+	const typed = [
+		"490ms when count nodeCrashed >= 1 wait 300ms then crash s2 for 3939ms",
+		"420ms when count nodeCrashed >= 1 wait 300ms then pause s3 for 2569ms",
+		"180ms when errors of SPAN >= 1 then crash s3",
+		"2632.5ms restart s3",
+	];
+	expect(verifyAnswers(lab, { story, typed }, 488)).toContain("outage");
 });
