@@ -37,7 +37,7 @@ test("a lab opens with 60% of the window for the cluster and its terminal or fil
 		await driver.button("Play").waitFor();
 		for (const size of sizes) {
 			await driver.page.setViewportSize(size);
-			const parts = await driver.page.locator(".tabbed, .terminal, .side-top > .film-screen").all();
+			const parts = await driver.page.locator(".tabbed, .terminal, .film-screen").all();
 			const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
 			const area = boxes.reduce((sum, box) => sum + (box === null ? 0 : box.width * box.height), 0);
 			expect(area / (size.width * size.height), lab).toBeGreaterThanOrEqual(0.6);
