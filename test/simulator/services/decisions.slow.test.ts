@@ -23,10 +23,12 @@ function findTimeoutErrors({ plan, decisions, events, expiredCalls }: DecidedRun
 	const told = new Map(ofCalls.map((decision) => [decision.index, decision]));
 	const expired = Map.groupBy(expiredCalls, ({ from, name }) => `${from} ${name}`);
 	const shifted = new Set(plan.nodes.flatMap(({ clock }, node) => (clock.kind === "perfect" ? [] : [node])));
+	const slowed = new Set<number>();
 	const lastUs = [...events.values()].at(-1)?.atUs;
 	const errors: string[] = [];
 	for (const [index, { kind, node, fields, atUs }] of events) {
 		if (kind === "nodePaused" || kind === "clockDriftChanged") shifted.add(node);
+		if (kind === "nodeSlowed") slowed.add(node);
 		if (kind !== "timerFired") continue;
 		const name = plan.names[Number(fields.name)] ?? "";
 		const call = expired.get(`${plan.nodes[node]?.name} ${name}`)?.shift();
@@ -40,7 +42,7 @@ function findTimeoutErrors({ plan, decisions, events, expiredCalls }: DecidedRun
 			// The last timeout of a log may still wait for the event that shows its call.
 			if (!quorumCalls.includes(name) && atUs !== lastUs) complain("the timeout has no sentence");
 		} else {
-			const detail = ` after ${formatAccountDuration(Math.floor(call.timeoutUs))}`;
+			const detail = ` after ${formatAccountDuration(Math.floor(slowed.has(node) ? call.waitedUs : call.timeoutUs))}`;
 			if (decision.about >= 0 && plan.nodes[decision.about]?.name !== call.to) complain(`the call went to ${call.to}`);
 			if (!["", detail].includes(decision.detail) && !shifted.has(node))
 				complain(`not${decision.detail}, but${detail}`);

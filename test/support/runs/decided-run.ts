@@ -10,12 +10,17 @@ import { type Decision, decisionText, groupDecisions } from "../../../src/shared
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 
 /** As the service made it, which the log does not say of a timeout. */
-export interface MadeCall {
+export interface ExpiredCall {
 	readonly from: string;
 	readonly to: string;
 	readonly name: string;
 	readonly timeoutUs: number;
+	/** By the node's own clock. A busy node notices a timeout late. */
+	readonly waitedUs: number;
 }
+
+/** For each pending call, what describes it at the moment that it expires. */
+type MadeCalls = WeakMap<object, () => ExpiredCall>;
 
 export interface DecidedRun {
 	readonly plan: Plan;
@@ -23,18 +28,21 @@ export interface DecidedRun {
 	/** By log index: the fired timers, the events that shift timers, and the messages at which something was decided. */
 	readonly events: ReadonlyMap<number, DecodedEvent>;
 	/** In the order of each node. */
-	readonly expiredCalls: readonly MadeCall[];
+	readonly expiredCalls: readonly ExpiredCall[];
 }
 
-const keptKinds = (["timerFired", "nodePaused", "clockDriftChanged"] as const).map((kind) => kindId(kind));
+const keptKinds = (["timerFired", "nodePaused", "nodeSlowed", "clockDriftChanged"] as const).map((kind) =>
+	kindId(kind),
+);
 
-function recordingCalls(registry: ServiceRegistry, made: WeakMap<object, MadeCall>): ServiceRegistry {
+function recordingCalls(registry: ServiceRegistry, made: MadeCalls): ServiceRegistry {
 	const watch = (ctx: NodeContext): NodeContext => {
 		const call: NodeContext["call"] = Object.getPrototypeOf(ctx).call.bind(ctx);
 		ctx.call = <Body>(...parameters: Parameters<NodeContext["call"]>) => {
 			const pending = call<Body>(...parameters);
 			const [to, name, , { timeoutUs }] = parameters;
-			made.set(pending, { from: ctx.self.name, to, name, timeoutUs });
+			const sentUs = ctx.monoUs();
+			made.set(pending, () => ({ from: ctx.self.name, to, name, timeoutUs, waitedUs: ctx.monoUs() - sentUs }));
 			return pending;
 		};
 		return ctx;
@@ -54,18 +62,24 @@ export function decidedRun(
 ): DecidedRun {
 	const decisions: Decision[] = [];
 	const events = new Map<number, DecodedEvent>();
-	const made = new WeakMap<object, MadeCall>();
+	const made: MadeCalls = new WeakMap();
+	const expiredCalls: ExpiredCall[] = [];
 	const fold = new TurningPointFold(plan, serviceTables, (decision) => decisions.push(decision));
 	const onEvent: EventObserver["onEvent"] = (words, start, index) => {
 		const isKept = keptKinds.includes(words[start + recordKindWord] as number) || decisions.at(-1)?.index === index;
 		if (isKept) events.set(index, decodeRecord(words, start) as DecodedEvent);
 	};
-	const expire = vi.spyOn(PendingCalls.prototype, "expire");
+	const { expire } = PendingCalls.prototype;
+	const spy = vi.spyOn(PendingCalls.prototype, "expire").mockImplementation(function (this: PendingCalls, call) {
+		const describe = made.get(call);
+		if (describe !== undefined) expiredCalls.push(describe());
+		expire.call(this, call);
+	});
 	try {
 		execute(recordingCalls(registry, made), [fold, { onEvent }]);
-		return { plan, decisions, events, expiredCalls: expire.mock.calls.flatMap(([call]) => made.get(call) ?? []) };
+		return { plan, decisions, events, expiredCalls };
 	} finally {
-		expire.mockRestore();
+		spy.mockRestore();
 	}
 }
 
