@@ -69,6 +69,10 @@ describe("with unsaved work", () => {
 	const noteField = (): Locator => app.page.getByRole("textbox", { name: "Add note" });
 	const reload = (): Promise<void> =>
 		app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.reload());
+	const isOnDisk = (text: string): boolean =>
+		readdirSync(join(computer.profile, "Local Storage"), { recursive: true, withFileTypes: true }).some(
+			(entry) => entry.isFile() && readFileSync(join(entry.parentPath, entry.name)).includes(text),
+		);
 
 	beforeEach(async () => {
 		await app.driver.keyboard.press("o");
@@ -104,12 +108,19 @@ describe("with unsaved work", () => {
 		expect(app.dialogs).toHaveLength(2);
 	});
 
+	test.for(["closeWindow", "requestQuit"] as const)("what %s discards is gone after a restart", async (leave) => {
+		await expect.poll(() => isOnDisk("Half a thought"), { timeout: 30_000 }).toBe(true);
+		await app.answerMessage("Discard");
+		await app[leave]();
+		await expectCleanExit();
+
+		app = await computer.start();
+		await app.driver.openSession();
+		await app.driver.showPanel("Notes");
+		expect(await noteField().inputValue()).toBe("");
+	});
+
 	test("every change to an unfinished note reaches the disk, and the note returns after a kill", async () => {
-		const storage = join(computer.profile, "Local Storage");
-		const isOnDisk = (text: string): boolean =>
-			readdirSync(storage, { recursive: true, withFileTypes: true }).some(
-				(entry) => entry.isFile() && readFileSync(join(entry.parentPath, entry.name)).includes(text),
-			);
 		// With Chromium's default rate limit, these writes would wait about a minute each.
 		for (const text of ["One thought", "Two thoughts", "Three thoughts", "Four thoughts"]) {
 			await noteField().fill(text);
