@@ -2,6 +2,7 @@
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { shellTextLengthMax } from "../../../src/shared/shell/parse.ts";
+import { interceptResponses } from "../e2e/held-responses.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -137,6 +138,29 @@ test("letters typed after a click reach the prompt, until the user leaves with E
 	await page.locator(".transport").getByRole("button", { name: "Pause" }).click();
 	await driver.button(/^What the user sees/).click();
 	expect(await prompt().inputValue()).toBe("s".repeat(clicks.length));
+});
+
+test("a line that waits for a saved run to be repeated returns to the prompt if the user leaves, and runs once", async () => {
+	const continuation = await interceptResponses(driver.page, ["runs.continue"]);
+	await driver.page.reload();
+	await openComputer();
+	await driver.endRun();
+	continuation.hold();
+	await prompt().fill("echo kept");
+	await prompt().press("Enter");
+	await expect.poll(() => continuation.count, eventually).toBe(1);
+	await driver.home();
+	continuation.release();
+	await driver.liveSession().waitFor();
+	await driver.openSession();
+	await expect.poll(() => prompt().inputValue(), eventually).toBe("echo kept");
+
+	await prompt().press("Enter");
+	await answer(/^kept$/).waitFor();
+	await driver.home();
+	await driver.openSession();
+	await expect.poll(typedLines, eventually).toEqual(["echo kept"]);
+	expect(await prompt().inputValue()).toBe("");
 });
 
 test("Unix keys edit the line, a reload keeps it, and Undo names it", async () => {

@@ -16,7 +16,7 @@ import { shellTextLengthMax } from "../../../shared/shell/parse.ts";
 import { pythonUseOf } from "../../../shared/shell/python-use.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { shownUs } from "../../features/run/state/run-state.ts";
-import type { TerminalInput } from "../../features/run/state/terminal-controller.ts";
+import { type TerminalInput, withLinesReturned } from "../../features/run/state/terminal-controller.ts";
 import type { Store } from "../../state/store.ts";
 import { type AttachingRun, attachFile, type OfferedFile } from "./attach-files.ts";
 import { fileStrings, terminalStrings as labels } from "./strings.ts";
@@ -110,9 +110,9 @@ async function sendDraft(target: PromptTarget, { draft, submission, attachmentId
 			askLine(laptop.name, requestOf(target, line), index === saveIndex ? attachmentId : undefined),
 		),
 	);
-	input.set({ sending: input.get().sending.filter((other) => other !== lines) });
-	if (rejection !== null)
-		return input.set({ draft: joinLines([...lines, typedText(input.get())]), unfinished: "", problem: rejection });
+	const sending = input.get().sending.filter((other) => other !== lines);
+	if (rejection !== null) return input.set({ sending, ...withLinesReturned(input.get(), lines), problem: rejection });
+	input.set({ sending });
 	if (!laptop.isUnix || transcript.inputPrompt !== null) return;
 	// Only now, because a line that starts a branch ends the waiting for those of the run that it replaces.
 	const awaited = lines

@@ -42,6 +42,14 @@ const emptyInput: TerminalInput = {
 	awaitedLines: [],
 };
 
+/** The prompt with entered lines that did not reach the run, before what the user has typed since. */
+export function withLinesReturned(
+	{ unfinished, draft }: TerminalInput,
+	lines: readonly string[],
+): Pick<TerminalInput, "draft" | "unfinished"> {
+	return { draft: [...lines, unfinished + draft].filter((line) => line !== "").join("\n"), unfinished: "" };
+}
+
 interface TerminalState {
 	readonly isOpen: boolean;
 	/** The user works in the terminal and has not left it with Esc or Tab, so the focus returns to it after a click. */
@@ -83,9 +91,10 @@ export class TerminalController {
 	}
 
 	/**
-	 * Restores the text that the prompt had before a reload, and stores every change.
+	 * Restores the text that the prompt had before a reload, and stores every change. That includes entered lines until
+	 * the run accepts them, because the user can leave while a saved run is still being repeated.
 	 * @param owner identifies the learner, and the session or lesson
-	 * @returns a function that stops
+	 * @returns a function that stops, once no line waits any more
 	 */
 	keepDraft(owner: string): () => void {
 		const { input } = this;
@@ -93,13 +102,21 @@ export class TerminalController {
 			draft: keyOfLearner(`quorate.terminalDraft ${owner}`),
 			unfinished: keyOfLearner(`quorate.terminalDraft.unfinished ${owner}`),
 		};
-		if (input.get().draft === "" && input.get().unfinished === "")
+		const isSending = (): boolean => input.get().sending.length > 0;
+		if (input.get().draft === "" && input.get().unfinished === "" && !isSending())
 			input.set({ draft: readStored(keys.draft) ?? "", unfinished: readStored(keys.unfinished) ?? "" });
+		let isStopping = false;
 		const save = (): void => {
-			for (const field of ["draft", "unfinished"] as const) writeStored(keys[field], input.get()[field] || null);
+			const kept = isSending() ? withLinesReturned(input.get(), input.get().sending.flat()) : input.get();
+			for (const field of ["draft", "unfinished"] as const) writeStored(keys[field], kept[field] || null);
+			if (isStopping && !isSending()) unsubscribe();
 		};
+		const unsubscribe = input.subscribe(save);
 		save();
-		return input.subscribe(save);
+		return () => {
+			isStopping = true;
+			if (!isSending()) unsubscribe();
+		};
 	}
 
 	open(): void {

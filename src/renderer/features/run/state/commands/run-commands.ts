@@ -267,10 +267,12 @@ export class RunCommands {
 		stopReplay();
 		busyIndicator.setOperation(operation);
 		const successor = await attemptToContinue(host, this.#state.run, start());
-		if (successor !== undefined && !this.#isClosed) await host.show(successor.run, successor.message, successor);
+		// A user who has left can be back in the successor by now, with the unsent line at the prompt.
+		const isWanted = successor !== undefined && !this.#isClosed;
+		if (isWanted) await host.show(successor.run, successor.message, successor);
 		busyIndicator.setOperation(null);
 		const commands = shown();
-		if (successor === undefined || commands === undefined || commands.#id !== successor.run.id) return undefined;
+		if (!isWanted || commands === undefined || commands.#id !== successor.run.id) return undefined;
 		const { undone = [], atUs = null } = successor;
 		commands.#dependencies.store.set({ undone });
 		if (atUs !== null) commands.#dependencies.seekNow(atUs);
