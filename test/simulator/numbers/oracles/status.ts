@@ -56,7 +56,8 @@ export const statusOracles: OraclesByPlace = {
 		"the balancer uses the other # servers": ({ truth }) => believed(truth, onlyBalancer(truth), "up").length,
 		"the balancer uses # of # servers": ({ truth }) => [
 			believed(truth, onlyBalancer(truth), "up").length,
-			beliefsOf(truth, onlyBalancer(truth)).size,
+			// A spare that nobody has added is no server yet.
+			[...beliefsOf(truth, onlyBalancer(truth)).keys()].filter((server) => truth.node(server)?.status !== "off").length,
 		],
 		"the balancer still believes WORD is up": ({ truth, words: [server = ""] }) =>
 			believed(truth, onlyBalancer(truth), "up").includes(server) && !truth.isUp(server),

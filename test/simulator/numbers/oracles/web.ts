@@ -47,10 +47,10 @@ function busyPercent({ truth, node }: Question): Range {
 	const overlapUs = (fromUs: number, endUs: number): number =>
 		Math.max(0, Math.min(endUs, toUs) - Math.max(fromUs, toUs - usPerSecond));
 	const { log, plan } = truth.lab;
-	const resumes = log.of("nodeResumed", node);
+	const pauseEndsUs = [...log.of("nodeResumed", node), ...log.of("nodeCrashed", node)].map(({ atUs }) => atUs);
 	const pauses = log.of("nodePaused", node).map(({ atUs }) => ({
 		fromUs: atUs,
-		endUs: resumes.find((resume) => resume.atUs >= atUs)?.atUs ?? Number.POSITIVE_INFINITY,
+		endUs: Math.min(...pauseEndsUs.filter((endUs) => endUs >= atUs)),
 	}));
 	const workUs = log.of("computeFinished", node).map(({ atUs, fields }) => {
 		const startedUs = Number(fields.startedUs);
@@ -123,6 +123,7 @@ export const webOracles: OraclesByPlace = {
 		"no cache": wasRecently("edge", ({ policy }) => policy === "off"),
 		"# items? cached": inMemory("edge", "things", reportUs.edge),
 		"# films?": inMemory("origin", ({ films }) => sizeOf(films)),
+		"(playing|stalled)": wasRecently("player", ({ phase }, { words }) => phase === words[0]),
 		"film WORD": wasRecently("player", ({ phase }, { words }) => phase === words[0]),
 	},
 	"gauge busy": { "#% busy": busyPercent },
