@@ -263,6 +263,9 @@ export function walk(
 	);
 	for (let i = 0; i < steps && randomWalk.violation === null; i++) randomWalk.step();
 	const mustRecover = options.unsafe !== true && walkOptions.wipes !== "any";
-	const livenessFailure = randomWalk.violation === null && mustRecover ? randomWalk.settle(150) : null;
+	const mustSettle = randomWalk.violation === null && mustRecover;
+	// Elections end only by chance. A server with an outdated list of voters can raise its term unheard by the one that
+	// could win, which must then time out twice in a row. Ten timeouts are not always enough for that.
+	const livenessFailure = mustSettle && randomWalk.settle(150) !== null ? randomWalk.settle(1_500) : null;
 	return randomWalk.violation ?? (livenessFailure === null ? null : `liveness: ${livenessFailure}`);
 }
